@@ -29,7 +29,7 @@ from simpul.queue.message import Delivered, Source
 from simpul.queue.publish_options import PublishOptions, outgoing, takes_publish_options
 from simpul.transport.call import Call, call
 from simpul.transport.request_id import new_request_id
-from simpul.worker.duplicate_ids import warn_of_own_id
+from simpul.worker.checks.duplicate_ids import warn_of_own_id
 from simpul.worker.hooks import Hooks
 
 

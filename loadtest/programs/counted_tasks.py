@@ -7,7 +7,7 @@ import sys
 from importlib import import_module
 
 from simpul import AsyncSimpul, Simpul
-from simpul.worker.delivery import Deliveries
+from simpul.worker.pipeline.delivery import Deliveries
 
 from loadtest.programs import async_tasks, simpul_tasks
 

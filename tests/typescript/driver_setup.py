@@ -9,7 +9,7 @@ from contextvars import ContextVar
 from simpul import Reject, Retry, SimpulError, current_job
 from simpul.common import clock
 from simpul.transport import silent_nodes
-from simpul.worker import leases
+from simpul.worker.pipeline import leases
 
 _ATTRIBUTES = ("id", "topic", "reason", "error", "state", "resource", "owner", "token", "step", "attempts", "field")
 _tenant = ContextVar("tenant")

@@ -11,9 +11,9 @@ from simpul.aio.base_client import AsyncBaseClient
 from simpul.common.cancellation import shielded
 from simpul.common.seconds import Seconds
 from simpul.worker.crew import Crew, run_crews
-from simpul.worker.handler_pool import MakePool, Tasks
+from simpul.worker.pipeline.handler_pool import MakePool, Tasks
 from simpul.worker.registration import RegisteredWorker
-from simpul.worker.stop_options import StopOptions
+from simpul.worker.stopping.stop_options import StopOptions
 
 _log = logging.getLogger("simpul")
 

@@ -40,7 +40,7 @@ from simpul.queue.topic_admin import (  # noqa: F401 - were here in 0.12.0
 from simpul.queue.topic_settings import TopicSettings
 from simpul.queue.topic_status import TopicStatus  # noqa: F401 - was here in 0.12.0
 from simpul.queue.transfer import Exported, Imported  # noqa: F401 - were here in 0.12.0
-from simpul.worker.duplicate_ids import warn_of_duplicates
+from simpul.worker.checks.duplicate_ids import warn_of_duplicates
 from simpul.worker.family_job import current_family_job
 from simpul.worker.registration import BulkOptions, RegisteredWorker, WorkerOptions, options_of, register
 
@@ -64,9 +64,7 @@ class Message(Delivered[Data]):
         again.
         """
         try:
-            self._client._run(
-                settle([self], send(settling.ack(self, None if result is None else encode(result))))
-            )
+            self._client._run(settle([self], send(settling.ack(self, None if result is None else encode(result)))))
         except AlreadyAcked as error:
             if not error.is_repeat:
                 raise

@@ -16,9 +16,9 @@ from simpul.blocking.base_client import BaseClient
 from simpul.common.process import current_process, start_thread
 from simpul.common.seconds import Seconds
 from simpul.worker.crew import Crew, run_crews
-from simpul.worker.handler_pool import Threads
+from simpul.worker.pipeline.handler_pool import Threads
 from simpul.worker.registration import RegisteredWorker
-from simpul.worker.stop_options import StopOptions
+from simpul.worker.stopping.stop_options import StopOptions
 
 
 def run_workers(

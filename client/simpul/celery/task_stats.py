@@ -13,7 +13,7 @@ from celery.signals import task_received, worker_shutdown
 from simpul import SimpulError
 from simpul.celery.address import Address, client_at
 from simpul.common.process import ProcessLocal, start_thread
-from simpul.worker.task_reports import REPORT_EVERY_S, Ending, TaskReports, send_unlisted
+from simpul.worker.reporting.task_reports import REPORT_EVERY_S, Ending, TaskReports, send_unlisted
 
 _LAST_REPORT_S = 1.0
 """How long a worker that stops waits for its last report."""

@@ -80,9 +80,9 @@ def worker(
         raise click.UsageError("--max-jobs replaces child processes: add --processes")
     if concurrency is not None and processes is not None:
         raise click.UsageError("Each process runs one job at a time: give --processes or --concurrency")
-    from simpul.worker.health import HealthEndpointError  # noqa: PLC0415
-    from simpul.worker.job_processes import spare_inherited_processes  # noqa: PLC0415
-    from simpul.worker.stop_options import StopOptions  # noqa: PLC0415
+    from simpul.worker.reporting.health import HealthEndpointError  # noqa: PLC0415
+    from simpul.worker.stopping.job_processes import spare_inherited_processes  # noqa: PLC0415
+    from simpul.worker.stopping.stop_options import StopOptions  # noqa: PLC0415
     from simpul.worker_program.loading import NoWorkers, Program  # noqa: PLC0415
     from simpul.worker_program.program import run_program  # noqa: PLC0415
 

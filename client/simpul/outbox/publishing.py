@@ -15,7 +15,7 @@ from simpul.outbox.store import Postponed
 from simpul.queue.publishing import publish_all
 from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow
-from simpul.worker.duplicate_ids import warn_of_duplicates
+from simpul.worker.checks.duplicate_ids import warn_of_duplicates
 
 _OUTAGE_PAUSE_S = 10.0
 _log = logging.getLogger("simpul")

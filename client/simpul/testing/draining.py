@@ -28,8 +28,8 @@ from simpul.testing.leases import Lease
 from simpul.testing.threads import JobThread, in_new_thread, start_call
 from simpul.transport.call import Call, Flow
 from simpul.worker import task_schedules
-from simpul.worker.bulk import must_rerun_alone
 from simpul.worker.execution import result_or_raise, run, start_async
+from simpul.worker.pipeline.bulk import must_rerun_alone
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.result_wait import NO_SLOT
 from simpul.worker.worker import Worker, running

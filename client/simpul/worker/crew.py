@@ -14,15 +14,16 @@ from simpul.common import stop_signals
 from simpul.common.cancellation import shielded
 from simpul.common.decorator_order import warn_of_bypassed_decorators
 from simpul.common.owner import new_process_name
-from simpul.worker import start_checks, task_schedules
-from simpul.worker.burst import Burst, require_scopes
-from simpul.worker.handler_pool import MakePool
-from simpul.worker.health import Health
-from simpul.worker.heartbeat import Heartbeat, heartbeats_for
+from simpul.worker import task_schedules
+from simpul.worker.checks import start_checks
+from simpul.worker.pipeline.handler_pool import MakePool
 from simpul.worker.registration import RegisteredWorker, warning_of_late_declarations
+from simpul.worker.reporting.health import Health
+from simpul.worker.reporting.heartbeat import Heartbeat, heartbeats_for
 from simpul.worker.sender import Sender
-from simpul.worker.stop_options import UNTIL_STOPPED, StopOptions
-from simpul.worker.stop_timeout import end_running_jobs, interrupt_running_jobs
+from simpul.worker.stopping.burst import Burst, require_scopes
+from simpul.worker.stopping.stop_options import UNTIL_STOPPED, StopOptions
+from simpul.worker.stopping.stop_timeout import end_running_jobs, interrupt_running_jobs
 from simpul.worker.worker import Worker
 
 _log = logging.getLogger("simpul")

@@ -31,9 +31,9 @@ from simpul.tasks.functions import Invocation
 from simpul.tasks.runtime_client import is_async_client
 from simpul.transport import tracing
 from simpul.transport.flow_driver import run_flow, run_flow_async
-from simpul.worker.flask_context import warn_of_shared_flask_context
-from simpul.worker.job_log import job_log, logging_attempt
+from simpul.worker.checks.flask_context import warn_of_shared_flask_context
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.reporting.job_log import job_log, logging_attempt
 
 Outcome = bytes | Failure | None
 """How an attempt has ended: with a task's result as JSON, with a failure, or successfully without a result."""

@@ -7,17 +7,17 @@ import logging
 from contextlib import suppress
 
 from simpul.error import JobCancelled
-from simpul.worker.delivery import Deliveries
-from simpul.worker.dispatcher import FETCHED_AHEAD_S, STUCK_S, Dispatcher  # noqa: F401 - were here in 0.6.0
 from simpul.worker.execution import logged_stop
-from simpul.worker.fetcher import WAIT_S, Fetcher  # noqa: F401
-from simpul.worker.handler_pool import MakePool
-from simpul.worker.health import Health
-from simpul.worker.leases import Leases
+from simpul.worker.pipeline.delivery import Deliveries
+from simpul.worker.pipeline.dispatcher import FETCHED_AHEAD_S, STUCK_S, Dispatcher  # noqa: F401 - were here in 0.6.0
+from simpul.worker.pipeline.fetcher import WAIT_S, Fetcher  # noqa: F401
+from simpul.worker.pipeline.handler_pool import MakePool
+from simpul.worker.pipeline.leases import Leases
+from simpul.worker.pipeline.settler import LAST_ACK_S, Settler
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.reporting.health import Health
+from simpul.worker.reporting.task_reports import TaskReports
 from simpul.worker.sender import Sender
-from simpul.worker.settler import LAST_ACK_S, Settler
-from simpul.worker.task_reports import TaskReports
 
 _LAST_RESPONSE_S = 0.5
 """How many seconds a stopping program waits for the response to its last fetch, which may still bring messages."""

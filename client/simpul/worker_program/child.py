@@ -22,7 +22,6 @@ from simpul.lock import lock_calls
 from simpul.queue import settling
 from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt, Delivered, Interruption, WorkerStopped, cancelled, in_job_context
-from simpul.worker.busy_pools import until_pools_are_idle
 from simpul.worker.execution import (
     Outcome,
     Returned,
@@ -33,8 +32,9 @@ from simpul.worker.execution import (
     run,
     start_async,
 )
-from simpul.worker.job_processes import exit_unless_alone_in_group
+from simpul.worker.pipeline.busy_pools import until_pools_are_idle
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.stopping.job_processes import exit_unless_alone_in_group
 from simpul.worker_program import frames
 from simpul.worker_program.event_loop import program_runner
 from simpul.worker_program.frames import READ_BYTES, Ended, Frame, Reader, Work

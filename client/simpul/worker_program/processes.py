@@ -20,12 +20,12 @@ from simpul.common.clock import steady_s
 from simpul.error import JobCancelled
 from simpul.queue.failure import Failure
 from simpul.queue.message import WorkerStopped
-from simpul.worker import job_processes, stop_timeout
-from simpul.worker.delivery import Delivery
-from simpul.worker.dispatcher import STUCK_S
 from simpul.worker.execution import Outcome, log_failed, logged_stop
-from simpul.worker.handler_pool import HandlerPool, Owner
+from simpul.worker.pipeline.delivery import Delivery
+from simpul.worker.pipeline.dispatcher import STUCK_S
+from simpul.worker.pipeline.handler_pool import HandlerPool, Owner
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.stopping import job_processes, stop_timeout
 from simpul.worker_program import guardian
 from simpul.worker_program.child import main as run_child
 from simpul.worker_program.frames import (

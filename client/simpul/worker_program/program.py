@@ -12,10 +12,10 @@ from simpul.blocking.workers import async_twin
 from simpul.common.require_list import require_list
 from simpul.common.seconds import Seconds
 from simpul.worker.crew import Crew, run_crews
-from simpul.worker.handler_pool import MakePool, Tasks, Threads
-from simpul.worker.health import UNAUTHENTICATED_EXIT_S, Health, parse_address
+from simpul.worker.pipeline.handler_pool import MakePool, Tasks, Threads
 from simpul.worker.registration import RegisteredWorker
-from simpul.worker.stop_options import StopOptions
+from simpul.worker.reporting.health import UNAUTHENTICATED_EXIT_S, Health, parse_address
+from simpul.worker.stopping.stop_options import StopOptions
 from simpul.worker_program.event_loop import program_runner
 from simpul.worker_program.job_exits import run_despite_job_exits
 from simpul.worker_program.loading import NoWorkers, Program, is_async

@@ -18,7 +18,7 @@ from simpul.queue.message import Attempt
 from simpul.testing import SimpulFixture, draining
 from simpul.transport.call import Call
 from simpul.worker import task_schedules
-from simpul.worker.handler_pool import Threads
+from simpul.worker.pipeline.handler_pool import Threads
 from simpul.worker.worker import Worker
 
 from tests.client.api_keys import create_key

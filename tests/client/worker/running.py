@@ -9,7 +9,7 @@ import pytest
 from simpul import AsyncSimpul, Job, Simpul
 from simpul.blocking.workers import async_twin
 from simpul.worker.crew import Crew, run_crews
-from simpul.worker.handler_pool import Tasks, Threads
+from simpul.worker.pipeline.handler_pool import Tasks, Threads
 
 from tests.harness.support import DEADLINE_S, wait_until
 

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from simpul import AsyncSimpul
 from simpul.transport.call import Call, Reply
-from simpul.worker import heartbeat
+from simpul.worker.reporting import heartbeat
 
 from tests.client.worker.running import workers_of
 from tests.harness.nodes.releases import COMMITS, Release

@@ -309,13 +309,13 @@ async def test_keyed_messages_keep_their_order_and_never_linger(rows):
 
 
 async def test_linger_counts_from_a_free_slot_and_a_trickle_fills_the_list(rows, monkeypatch):
-    monkeypatch.setattr("simpul.worker.bulk.steady_s", lambda: 0)
+    monkeypatch.setattr("simpul.worker.pipeline.bulk.steady_s", lambda: 0)
     rows.topic.publish(0, key="starts-at-once")
     async with rows.worker(rows.block, max=3, linger=FOR_EVER_S):
         await until(lambda: rows.calls, "the first call")
         rows.topic.publish(1)
         await rows.until_held(2)
-        monkeypatch.setattr("simpul.worker.bulk.steady_s", lambda: 2 * FOR_EVER_S)
+        monkeypatch.setattr("simpul.worker.pipeline.bulk.steady_s", lambda: 2 * FOR_EVER_S)
         rows.may_return.set()
         for held in (1, 2):
             await rows.until_held(held)

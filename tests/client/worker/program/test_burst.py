@@ -78,7 +78,7 @@ def test_burst_waits_for_a_delivery_whose_response_is_in_flight(shop: Shop) -> N
 
 
 def test_burst_exits_with_1_without_a_node(shop: Shop) -> None:
-    impatient = "from simpul.worker import burst\nburst.OUTAGE_S = burst._REQUEST_TIMEOUT_S = 0.1"
+    impatient = "from simpul.worker.stopping import burst\nburst.OUTAGE_S = burst._REQUEST_TIMEOUT_S = 0.1"
     log = log_at_exit(shop.start(PROGRAM + impatient, f"--burst --url 127.0.0.1:{free_port()}"), 1)
     assert "gives up" in log
     assert "Traceback" not in log

@@ -11,7 +11,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.asyncio_internals]
 # The worker of deploy n is stopped inside step n. That step hangs, or with FINISHES ends just after the stop timeout.
 SAGA = """
 import anyio
-from simpul.worker import stop_timeout
+from simpul.worker.stopping import stop_timeout
 
 KIND, DEPLOY, FINISHES = os.environ["KIND"], int(os.environ["DEPLOY"]), os.environ["STEP"] == "finishes"
 stop_timeout.UNWIND_S = 60 if FINISHES or KIND == "async" else 0.2
@@ -100,7 +100,7 @@ def test_saga_with_one_attempt_survives_ten_deploys(shop: Shop, nodes: list[Node
 
 
 CANCELLED = """
-from simpul.worker import stop_timeout
+from simpul.worker.stopping import stop_timeout
 
 stop_timeout.UNWIND_S = 0
 stop_timeout.REQUEUE_S = 600
@@ -127,7 +127,7 @@ def test_cancelled_job_does_not_end_before_its_thread(shop: Shop) -> None:
 SWALLOWING = """
 from contextlib import suppress
 from datetime import timedelta
-from simpul.worker import stop_timeout
+from simpul.worker.stopping import stop_timeout
 
 stop_timeout.UNWIND_S = 60
 sp = AsyncSimpul(timeout=60)

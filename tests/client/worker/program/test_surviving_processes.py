@@ -34,7 +34,7 @@ def convert(prefix, options, ending):
 FORCED_EXIT = """
 import subprocess, time
 from pathlib import Path
-from simpul.worker import job_processes
+from simpul.worker.stopping import job_processes
 
 script = "while read _; do sleep 600 > /dev/null & echo $! >> pids; done"
 command = subprocess.Popen(["sh", "-c", script], stdin=subprocess.PIPE, bufsize=0)

@@ -21,7 +21,7 @@ def topic(sp, name):
 
 @pytest.fixture
 def quick_unwind(monkeypatch):
-    monkeypatch.setattr("simpul.worker.stop_timeout.UNWIND_S", 0.05)
+    monkeypatch.setattr("simpul.worker.stopping.stop_timeout.UNWIND_S", 0.05)
 
 
 async def test_async_job_is_requeued_without_an_attempt(asp, topic):
@@ -118,7 +118,7 @@ async def test_timeout_does_not_begin_when_workers_fail_inside_the_block(asp, to
             await until(lambda: "Stopping, but still handling" in caplog.text, "the workers to stop")
             seen.append(jobs[0]._attempt.is_past_stop_timeout)
 
-    monkeypatch.setattr("simpul.worker.heartbeat.Heartbeat._beat", fail)
+    monkeypatch.setattr("simpul.worker.reporting.heartbeat.Heartbeat._beat", fail)
     with pytest.raises(RuntimeError, match="broken heartbeat"):
         await host()
     assert seen == [False]

@@ -10,7 +10,7 @@ from contextlib import contextmanager
 
 import pytest
 from simpul import Message, Retry, Simpul
-from simpul.worker.pace import Pace
+from simpul.worker.pipeline.pace import Pace
 
 from tests.harness.clients.client_clock import LEASE_S
 from tests.harness.clients.leases import renew_early
@@ -48,7 +48,7 @@ def test_worker_can_stop_at_any_moment_without_losing_or_repeating_messages(
     renew_early(monkeypatch.setattr)
     # However slow the machine is, the worker has prefetched some messages, and keeps them until it stops.
     monkeypatch.setattr(Pace, "add", lambda pace, _: setattr(pace, "per_s", 100))
-    monkeypatch.setattr("simpul.worker.dispatcher.STUCK_S", LEASE_S)
+    monkeypatch.setattr("simpul.worker.pipeline.dispatcher.STUCK_S", LEASE_S)
     topic, begun, has_ended = sp.topic(name()), Counter[int](), threading.Event()
     # Several threads can get there at once. These are never released, so only the first one passes.
     first_end, first_moment = threading.Lock(), threading.Lock()

@@ -8,8 +8,8 @@ from unittest.mock import Mock
 import pytest
 from simpul import NoAnswer
 from simpul.transport.call import Reply
-from simpul.worker import leases
-from simpul.worker.delivery import Delivery
+from simpul.worker.pipeline import leases
+from simpul.worker.pipeline.delivery import Delivery
 
 from tests.harness.in_process.virtual_time import VirtualTime
 

@@ -9,7 +9,7 @@ from contextlib import AsyncExitStack
 import pytest
 from simpul import Retry, Simpul, current_job
 from simpul.queue.publishing import FinishedDuplicate
-from simpul.worker import start_checks
+from simpul.worker.checks import start_checks
 from sqlalchemy import make_url
 
 from tests.client.either_client import done, for_client

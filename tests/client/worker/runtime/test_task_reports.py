@@ -12,8 +12,8 @@ from simpul import AsyncSimpul, Reject, Retry, Simpul, SimpulError, current_job
 from simpul.error import NoAnswer
 from simpul.errors import FieldUnknown
 from simpul.transport.call import Call, Reply
-from simpul.worker import heartbeat
-from simpul.worker.task_reports import TaskReports
+from simpul.worker.reporting import heartbeat
+from simpul.worker.reporting.task_reports import TaskReports
 
 from tests.client.worker.running import until, workers_of
 from tests.harness.clients.task_stats import table

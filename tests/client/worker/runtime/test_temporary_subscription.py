@@ -70,7 +70,7 @@ async def test_worker_subscribes_again_with_its_settings_after_an_outage_outlast
 
 
 async def test_unsubscribe_in_a_short_outage_is_never_undone(sp, name, proxy, monkeypatch):
-    monkeypatch.setattr("simpul.worker.fetcher.RETRY_PAUSE_S", 0.01)
+    monkeypatch.setattr("simpul.worker.pipeline.fetcher.RETRY_PAUSE_S", 0.01)
     topic = sp.topic(name())
     client, _, received = await subscribed(proxy, topic, idle=600)
     async with workers_of(client):
@@ -80,7 +80,7 @@ async def test_unsubscribe_in_a_short_outage_is_never_undone(sp, name, proxy, mo
         topic.unsubscribe("live")
         proxy.heal()
         await until(lambda: isinstance(fetcher.error, SubscriptionUnknown), "the refusal")
-        monkeypatch.setattr("simpul.worker.temporary_subscription.steady_s", lambda: steady_s() + 6000)
+        monkeypatch.setattr("simpul.worker.pipeline.temporary_subscription.steady_s", lambda: steady_s() + 6000)
         for _ in range(3):
             await until(lambda last=fetcher.error: fetcher.error is not last, "another fetch")
         assert not topic.status().subscriptions
@@ -96,12 +96,12 @@ async def test_retry_after_a_short_outage_does_not_restart_the_wait(sp, name, pr
         return chunk
 
     monkeypatch.setattr(proxy, "edit_request", record_wait)
-    monkeypatch.setattr("simpul.worker.fetcher.WAIT_S", 60)
+    monkeypatch.setattr("simpul.worker.pipeline.fetcher.WAIT_S", 60)
     client, _, _ = await subscribed(proxy, sp.topic(name()), idle=120)
     async with workers_of(client):
         await until(lambda: max(waits_ms, default=0) > 1000, "a long wait")
         waits_ms.clear()
-        monkeypatch.setattr("simpul.worker.temporary_subscription.steady_s", lambda: steady_s() + 30)
+        monkeypatch.setattr("simpul.worker.pipeline.temporary_subscription.steady_s", lambda: steady_s() + 30)
         proxy.drop()
         await until(lambda: waits_ms, "the retry")
     assert waits_ms[0] <= 30_000
@@ -123,7 +123,7 @@ def pass_time(monkeypatch):
     ahead_s = []
     for module in ("worker.temporary_subscription", "transport.nodes"):
         monkeypatch.setattr(f"simpul.{module}.steady_s", lambda: steady_s() + sum(ahead_s))
-    monkeypatch.setattr("simpul.worker.fetcher.RETRY_PAUSE_S", 0.01)
+    monkeypatch.setattr("simpul.worker.pipeline.fetcher.RETRY_PAUSE_S", 0.01)
     return ahead_s.append
 
 

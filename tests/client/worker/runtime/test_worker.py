@@ -148,7 +148,7 @@ async def is_logged(text: str, caplog: pytest.LogCaptureFixture) -> bool:
 async def test_worker_warns_when_a_subscription_takes_its_messages(
     urls: list[str], name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("simpul.worker.fetcher.WAIT_S", 0.1)
+    monkeypatch.setattr("simpul.worker.pipeline.fetcher.WAIT_S", 0.1)
     async with AsyncSimpul(urls) as sp:
         topic = sp.topic(name())
 

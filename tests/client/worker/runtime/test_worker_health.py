@@ -14,8 +14,8 @@ import pytest
 from simpul import Simpul
 from simpul.error import NoAnswer
 from simpul.errors import KeyUnknown, ScopeMissing
-from simpul.worker import health
-from simpul.worker.health import Health, parse_address
+from simpul.worker.reporting import health
+from simpul.worker.reporting.health import Health, parse_address
 
 from simpul_server.access.credential import Credential
 from tests.client.api_keys import create_key

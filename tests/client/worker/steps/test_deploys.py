@@ -15,7 +15,7 @@ from simpul.error import NoAnswer
 from simpul.errors import NotFound, ScriptAbsent
 from simpul.testing import SimpulFixture
 from simpul.transport.call import Call, Reply
-from simpul.worker.task_reports import TaskReports
+from simpul.worker.reporting.task_reports import TaskReports
 
 from tests.client.worker import drained
 from tests.harness.support import wait_until

@@ -13,15 +13,15 @@ from simpul.queue.failure import Failure
 from simpul.queue.message import cancelled, in_job_context
 from simpul.steps import run
 from simpul.steps.cleanup import may_precede_cleanup
-from simpul.worker.bulk import BulkPool
-from simpul.worker.delivery import Deliveries, Delivery
 from simpul.worker.execution import Outcome
-from simpul.worker.fetcher import Fetcher
-from simpul.worker.handler_pool import HandlerPool, MakePool
-from simpul.worker.leases import Leases
-from simpul.worker.pace import Pace
+from simpul.worker.pipeline.bulk import BulkPool
+from simpul.worker.pipeline.delivery import Deliveries, Delivery
+from simpul.worker.pipeline.fetcher import Fetcher
+from simpul.worker.pipeline.handler_pool import HandlerPool, MakePool
+from simpul.worker.pipeline.leases import Leases
+from simpul.worker.pipeline.pace import Pace
+from simpul.worker.pipeline.settler import Settler
 from simpul.worker.result_wait import NO_SLOT
-from simpul.worker.settler import Settler
 
 FETCHED_AHEAD_S = 0.1
 """Workers prefetch messages for this many seconds of work. So fast handlers never wait for messages, and other programs

@@ -19,8 +19,8 @@ from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from typing import NoReturn
 
-from simpul.worker.delivery import Delivery
-from simpul.worker.job_processes import exit_with_descendants, find_log_pipes
+from simpul.worker.pipeline.delivery import Delivery
+from simpul.worker.stopping.job_processes import exit_with_descendants, find_log_pipes
 from simpul.worker.worker import Worker
 
 UNWIND_S = 2.0

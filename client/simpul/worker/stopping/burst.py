@@ -17,8 +17,8 @@ from simpul.error import SimpulError
 from simpul.errors import SubscriptionUnknown
 from simpul.queue.topic_settings import read_topic
 from simpul.transport.call import call
-from simpul.worker.health import Health
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.reporting.health import Health
 from simpul.worker.sender import Sender
 from simpul.worker.worker import Worker
 

@@ -13,9 +13,9 @@ from simpul.queue import message
 from simpul.queue.topic_settings import read_topic
 from simpul.queue.topic_status import status_of
 from simpul.transport.request_id import new_request_id
-from simpul.worker.delivery import RETRY_PAUSE_S, Deliveries, Delivery
-from simpul.worker.health import Health
-from simpul.worker.temporary_subscription import TemporarySubscription
+from simpul.worker.pipeline.delivery import RETRY_PAUSE_S, Deliveries, Delivery
+from simpul.worker.pipeline.temporary_subscription import TemporarySubscription
+from simpul.worker.reporting.health import Health
 
 WAIT_S = 20.0
 """How many seconds one request waits for messages."""

@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.queue import settling
-from simpul.worker.delivery import RETRY_PAUSE_S, Deliveries, Delivery
+from simpul.worker.pipeline.delivery import RETRY_PAUSE_S, Deliveries, Delivery
 
 _NO_PROGRESS = "the progress of messages of %s is not stored"
 _EXTENSIONS_AT_ONCE = 256

@@ -18,10 +18,10 @@ from simpul.api_types import HEARTBEAT_TOPICS_MAX, DeclaredSetting, HeartbeatReq
 from simpul.common.seconds import to_ms
 from simpul.error import NoAnswer, SimpulError
 from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Reply, call
-from simpul.worker.health import Health
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.reporting.health import Health
+from simpul.worker.reporting.task_reports import REPORT_EVERY_S, TaskReports, is_content_refused
 from simpul.worker.sender import Sender
-from simpul.worker.task_reports import REPORT_EVERY_S, TaskReports, is_content_refused
 
 _WAIT_S = 20.0
 _SHORT_WAIT_S = 0.5

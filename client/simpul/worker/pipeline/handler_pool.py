@@ -23,8 +23,6 @@ from simpul.common.tracebacks import free_locals
 from simpul.error import TimeLimitExceeded
 from simpul.queue.failure import Failure, described, encodable
 from simpul.queue.message import WorkerStopped, in_job_context
-from simpul.worker.busy_pools import until_pools_are_idle
-from simpul.worker.delivery import Delivery
 from simpul.worker.execution import (
     Outcome,
     Returned,
@@ -35,6 +33,8 @@ from simpul.worker.execution import (
     run,
     start_async,
 )
+from simpul.worker.pipeline.busy_pools import until_pools_are_idle
+from simpul.worker.pipeline.delivery import Delivery
 from simpul.worker.registration import RegisteredWorker
 
 _log = logging.getLogger("simpul")

@@ -12,8 +12,8 @@ from simpul.error import NoAnswer, SimpulError
 from simpul.queue.message import Attempt, task_name_of
 from simpul.tasks.functions import TaskTable
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.reporting.task_reports import TaskReports
 from simpul.worker.sender import Sender
-from simpul.worker.task_reports import TaskReports
 
 State = Literal["fetched", "dispatched", "settling", "ended"]
 RETRY_PAUSE_S = 1.0

@@ -13,8 +13,8 @@ from simpul.errors import FieldInvalid
 from simpul.queue import settling
 from simpul.queue.failure import Failure
 from simpul.queue.message import requeue_request
-from simpul.worker.delivery import RETRY_PAUSE_S, Deliveries, Delivery
 from simpul.worker.execution import Outcome, release
+from simpul.worker.pipeline.delivery import RETRY_PAUSE_S, Deliveries, Delivery
 
 LAST_ACK_S = 25.0
 """How many seconds a stopping program tries to settle its deliveries. Kubernetes kills it after 30 s."""

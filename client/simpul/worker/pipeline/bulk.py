@@ -13,9 +13,9 @@ from collections.abc import Callable, Iterator
 from simpul.common.clock import steady_s
 from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt
-from simpul.worker.delivery import Delivery
 from simpul.worker.execution import Outcome, release
-from simpul.worker.handler_pool import HandlerPool, MakePool, Owner
+from simpul.worker.pipeline.delivery import Delivery
+from simpul.worker.pipeline.handler_pool import HandlerPool, MakePool, Owner
 from simpul.worker.registration import BulkOptions, RegisteredWorker
 
 

@@ -1,0 +1,1 @@
+"""Warnings for programs that do something else than they seem to."""

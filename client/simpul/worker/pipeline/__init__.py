@@ -1,0 +1,1 @@
+"""The components that take a message from its fetch to its settlement."""

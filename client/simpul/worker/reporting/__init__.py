@@ -1,0 +1,1 @@
+"""What workers report: their health to probes, their runs to the cluster, and their attempts to the log."""

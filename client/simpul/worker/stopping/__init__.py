@@ -1,0 +1,1 @@
+"""When workers stop, and what then happens to their jobs."""
