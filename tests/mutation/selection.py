@@ -10,11 +10,11 @@ from tests.mutation.worker import CoverageResult, RunMutant
 def own_tests(file: str, tests: Iterable[str]) -> set[str]:
     """Return the tests that were written for a Lua script.
 
-    The tests of lua/lock/renew.lua are in tests/lua/lock/test_renew.py, or have lock.renew as a parameter.
+    The tests of lua/lock/renew.lua are in a test_renew.py below tests/lua/lock, or have lock.renew as a parameter.
     """
     *folders, name = file.removesuffix(".lua").split("/")
-    in_file_name, as_parameter = f"{'/'.join(folders)}/test_{name}.py::", f"-{folders[1]}.{name}"
-    return {test for test in tests if in_file_name in test or as_parameter in test}
+    folder, file_name, parameter = f"{'/'.join(folders)}/", f"/test_{name}.py::", f"-{folders[1]}.{name}"
+    return {test for test in tests if (folder in test and file_name in test) or parameter in test}
 
 
 class Selection:

@@ -1,6 +1,6 @@
 """cache.evict: it checks each candidate again before it removes it."""
 
-from tests.lua.cache.evictable_calls import listed, put_evictable
+from tests.lua.cache.eviction.evictable_calls import listed, put_evictable
 from tests.lua.runner import CHANNEL, Runner
 
 FAR_FUTURE_MS = 10**13

@@ -5,7 +5,7 @@ import pytest
 from simpul_server.store.lua_build import bundle
 from tests.harness.in_process.script_replies import kept_commands_of
 from tests.harness.nodes.releases import COMMITS, Release, require_commit
-from tests.lua.cache.rate_limit_calls import HOUR_MS, ask, moves_the_clock, reserve
+from tests.lua.cache.rate_limits.rate_limit_calls import HOUR_MS, ask, moves_the_clock, reserve
 from tests.lua.runner import now_ms
 
 pytestmark = [pytest.mark.slow, moves_the_clock]

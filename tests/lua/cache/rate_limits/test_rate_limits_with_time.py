@@ -1,6 +1,6 @@
 """cache.rate_limits_with_time: the reply of cache.rate_limits, and the time of the admission."""
 
-from tests.lua.cache.rate_limit_calls import HOUR_MS, moves_the_clock
+from tests.lua.cache.rate_limits.rate_limit_calls import HOUR_MS, moves_the_clock
 from tests.lua.runner import now_ms
 
 

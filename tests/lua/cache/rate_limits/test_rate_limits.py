@@ -4,7 +4,7 @@ from random import Random
 from typing import Any, NamedTuple
 
 from simpul_server.limits import PER_MS_MAX
-from tests.lua.cache.rate_limit_calls import HOUR_MS, moves_the_clock
+from tests.lua.cache.rate_limits.rate_limit_calls import HOUR_MS, moves_the_clock
 from tests.lua.runner import Reply, Runner, now_ms, out_of_memory
 
 SLOTS = 50

@@ -1,6 +1,6 @@
 """cache.reset_rate_limit: a count starts anew, once for each request."""
 
-from tests.lua.cache.rate_limit_calls import ask, reserve
+from tests.lua.cache.rate_limits.rate_limit_calls import ask, reserve
 from tests.lua.runner import Runner, out_of_memory
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.cache.evictable_calls import put_evictable
+from tests.lua.cache.eviction.evictable_calls import put_evictable
 from tests.lua.runner import Runner
 
 

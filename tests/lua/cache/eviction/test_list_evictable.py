@@ -1,6 +1,6 @@
 """cache.list_evictable: a page of the eviction index."""
 
-from tests.lua.cache.evictable_calls import listed, put_evictable
+from tests.lua.cache.eviction.evictable_calls import listed, put_evictable
 from tests.lua.runner import Runner
 
 

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from simpul_server.limits import PER_MS_MAX
-from tests.lua.cache.rate_limit_calls import HOUR_MS, ask, moves_the_clock, reserve
+from tests.lua.cache.rate_limits.rate_limit_calls import HOUR_MS, ask, moves_the_clock, reserve
 from tests.lua.runner import Runner, out_of_memory
 
 

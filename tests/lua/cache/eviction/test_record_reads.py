@@ -1,6 +1,6 @@
 """cache.record_reads: values that were read are evicted last."""
 
-from tests.lua.cache.evictable_calls import listed, put_evictable
+from tests.lua.cache.eviction.evictable_calls import listed, put_evictable
 from tests.lua.runner import Runner
 
 

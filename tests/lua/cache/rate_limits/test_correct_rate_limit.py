@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from tests.lua.cache.rate_limit_calls import HOUR_MS, ask, moves_the_clock, reserve
+from tests.lua.cache.rate_limits.rate_limit_calls import HOUR_MS, ask, moves_the_clock, reserve
 from tests.lua.runner import KEEP_MS, now_ms, out_of_memory
 
 pytestmark = moves_the_clock
