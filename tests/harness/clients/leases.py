@@ -21,7 +21,7 @@ def renew_early(assign: Callable[[object, str, float], None] = setattr) -> None:
     """Makes the Python client renew locks and deliveries of `LEASE_S` twice a second."""
     for module, names in {
         "simpul.lock.hold": ("_RENEWED_AFTER", "_RENEWAL_PAUSE"),
-        "simpul.worker.leases": ("_EXTEND_AFTER", "_CHECK_EVERY"),
+        "simpul.worker.pipeline.leases": ("_EXTEND_AFTER", "_CHECK_EVERY"),
     }.items():
         for name in names:
             assign(import_module(module), name, SOON)
