@@ -41,9 +41,10 @@ local early_reply = Idempotency.find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply
 end
--- With a fill lease: delta_ms is the time since it was granted, and lease_version the partition's version at that time.
-local entry, value, fill_token, delta_ms, lease_version = KEYS.entry, ARGV.value, ARGV.fill_token, 0, nil
-local is_guarded = ARGV.guarded == "1"
+local entry, value, fill_token = KEYS.entry, ARGV.value, ARGV.fill_token
+local is_absence, is_guarded, is_evictable = value == "", ARGV.guarded == "1", ARGV.evictable == "1"
+
+-- Check the conditions on the entry.
 if ARGV.if_version ~= "" then
   local mismatch = Entry.version_against(entry, ARGV.if_version)
   if mismatch then
@@ -51,13 +52,10 @@ if ARGV.if_version ~= "" then
   end
 end
 if fill_token ~= "" then
-  local token = Entry.fill_token(Entry.read_head(entry))
-  if token ~= fill_token then
+  if Entry.fill_token(Entry.read_head(entry)) ~= fill_token then
     return { FILL_SUPERSEDED }
   end
-  lease_version = string.match(token, Entry.fill_token_version_pattern) or "0" -- a token of layout 2 has no version
-  delta_ms = math.max(Clock.now_ms() - string.match(token, Entry.fill_token_time_pattern), 0)
-elseif is_guarded and value == "" then
+elseif is_guarded and is_absence then
   -- Clients send this after a refused fill, to free its waiters. It must not end the refresh that superseded that fill.
   local token = Entry.fill_token(Entry.read_head(entry))
   if token and string.find(token, Entry.refresh_token_pattern) then
@@ -69,20 +67,28 @@ end
 if CounterLoss.is_lost(counter, ARGV.fence) then
   return { FENCE_MISSING }
 end
-if lease_version then
+
+-- End a fill whose tags were removed since its lease was granted.
+local lease_age_ms = 0
+if fill_token ~= "" then
+  lease_age_ms = math.max(Clock.now_ms() - string.match(fill_token, Entry.fill_token_time_pattern), 0)
+  local lease_version = string.match(fill_token, Entry.fill_token_version_pattern) or "0" -- a token of layout 2 has no version
   for at = FIRST.tag, #KEYS do
     local removed_at_version = redis.call("ZSCORE", KEYS[at], Entry.tag_removed)
     -- A tag records its removal only for the time of the longest lease, so an older lease may have missed one.
-    if delta_ms > Limits.fill_ms_max or (removed_at_version and removed_at_version - lease_version > 0) then
+    if lease_age_ms > Limits.fill_ms_max or (removed_at_version and removed_at_version - lease_version > 0) then
       Entry.end_lease(entry, fill_token, KEYS.versions, ARGV.channel)
       return { FILL_SUPERSEDED }
     end
   end
 end
+
 if ARGV.skip == "1" then
   Entry.skip(entry, KEYS.versions, ARGV.channel)
   return { OK, CacheReply.skipped }
 end
+
+-- Choose when the entry becomes stale, and for how long Redis keeps it.
 local ttl_ms, stale_ms = tonumber(ARGV.ttl_ms), tonumber(ARGV.stale_ms)
 local fresh_until = stale_ms > 0 and Clock.now_ms() + ttl_ms or 0
 local kept_ms = ttl_ms == 0 and Entry.no_expiry or ttl_ms + stale_ms
@@ -97,25 +103,27 @@ if ARGV.keep_ttl == "1" then
     return { KEY_ABSENT }
   end
 end
-if is_guarded then
-  delta_ms = 0
-  if value == "" then
-    fresh_until = Clock.now_ms() + ttl_ms -- see Entry.plain_absence_pattern
-  end
+if is_guarded and is_absence then
+  fresh_until = Clock.now_ms() + ttl_ms -- keeps it from matching Entry.plain_absence_pattern, so no guarded value replaces it
 end
+
+-- Write the entry. Its head is the version, and marks if it needs any (see cache/lib/entry).
+local delta_ms = is_guarded and 0 or lease_age_ms
+local evictable_mark = is_evictable and Entry.evictable_mark or ""
 local version, numeral = Entry.next_version(KEYS.versions)
--- The head is the version, and marks if the entry needs any (see cache/lib/entry).
-local head, evictable_mark = numeral, ARGV.evictable == "1" and Entry.evictable_mark or ""
-if value == "" then
+local head = numeral
+if is_absence then
   head = string.format(Entry.absent_head_format, fresh_until, delta_ms, numeral)
 elseif fresh_until > 0 or delta_ms > 0 then
   head = string.format(Entry.value_head_format, numeral, fresh_until, delta_ms)
-elseif evictable_mark ~= "" then
+elseif is_evictable then
   head = numeral .. Entry.empty_marks
 end
 KeyIndex.keep_name(counter, KEYS.names, entry)
 Entry.write(entry, numeral, head .. evictable_mark .. Entry.value_prefix .. value, kept_ms, ARGV.channel)
-if evictable_mark ~= "" then
+
+-- List it for eviction, and in its tags.
+if is_evictable then
   local now_ms = Clock.now_ms()
   Evictable.add(KEYS.evictable, entry, #value, now_ms)
   if ARGV.fingerprint ~= "" then
@@ -127,9 +135,10 @@ if #KEYS >= FIRST.tag then
   local index, tags = KEYS.evictable, {}
   for at = FIRST.tag, #KEYS do
     Entry.give_tag(KEYS[at], ARGV.name, numeral, kept_ms)
-    tags[#tags + 1] = string.sub(Evictable.member_of(KEYS[at], index), #Evictable.tag_prefix + 1)
+    local prefixed_tag = Evictable.member_of(KEYS[at], index)
+    tags[#tags + 1] = string.sub(prefixed_tag, #Evictable.tag_prefix + 1)
   end
-  if evictable_mark ~= "" then
+  if is_evictable then
     redis.call("HSET", KEYS.evictable_tags, Evictable.member_of(entry, index), table.concat(tags, Evictable.tag_separator))
   end
 end

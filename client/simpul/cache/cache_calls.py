@@ -175,7 +175,7 @@ def guarded_id() -> str:
 
 
 def put_absence_unless_there(key: str, ttl: Seconds) -> PutRequest:
-    """The same for a caller that has lost its lease. It is refused if the key has a value or is being refreshed."""
+    """`put_absence` for a caller that has lost its lease. It is refused if the key has a value or is refreshed."""
     return PutRequest(key=key, negative_ttl_ms=to_ms(ttl), if_version=0, request_id=guarded_id())
 
 

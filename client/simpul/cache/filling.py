@@ -121,8 +121,10 @@ class Fill:
             else:
                 yield from self._put_unless_removed(request, evictable=evictable)
         except VersionMismatch:
-            if not self._is_refresh and (entry := (yield from cache_calls.latest(self._key, kind))):
-                return entry.value
+            if self._is_refresh:
+                return value
+            written_meanwhile = yield from cache_calls.latest(self._key, kind)
+            return written_meanwhile.value if written_meanwhile else value
         return value
 
     def _put_unless_removed(self, request: PutRequest, *, evictable: bool) -> Flow[None]:
