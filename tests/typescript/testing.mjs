@@ -5,7 +5,7 @@ import { after, test } from "node:test";
 import { currentJob, Reject, Retry } from "simpul";
 import { startServer } from "simpul/testing";
 
-import { client, until } from "./helpers.mjs";
+import { client, HANG_MS, shorten, until } from "./helpers.mjs";
 
 const DAY_MS = 86_400_000;
 const server = await startServer();
@@ -112,4 +112,23 @@ test("idle with throwOnFailure throws a bulk worker's error once, and ignores na
   });
   await assert.rejects(server.idle("bulk", { throwOnFailure: true }), /poison/);
   await server.idle("bulk", { throwOnFailure: true });
+});
+
+test("a reader follows a stream across a sleep that advance ends", async (t) => {
+  shorten(t, "steps/run", "BRIEF_WAIT_MS", HANG_MS);
+  const tasks = client(t, { urls: server.url }).sp.tasks("streams", { keepMs: 30 * DAY_MS });
+  tasks.worker({
+    async talk() {
+      const { step, sleep, emit } = currentJob();
+      await step("a", () => emit("today"));
+      await sleep("night", DAY_MS);
+      emit("tomorrow");
+    },
+  });
+  const seen = [];
+  for await (const { kind, value } of (await tasks.enqueue("talk", [])).stream()) {
+    seen.push(value ?? kind);
+    if (value === "today") await server.idle("streams").then(() => server.advance(DAY_MS));
+  }
+  assert.deepEqual(seen, ["begin", "today", "begin", "tomorrow"]);
 });

@@ -3,10 +3,12 @@ import {
   currentJob,
   type JobFailed,
   type Jsonified,
+  type Message,
   type RateLimitVerdict,
   Reject,
   Retry,
   type Simpul,
+  type StreamItem,
   type WithReceipt,
 } from "simpul";
 
@@ -161,4 +163,19 @@ export async function verdictNeedsNoCast(sp: Simpul): Promise<void> {
   await sp.correctRateLimit(await sp.rateLimit("model", { limit: 10, perMs: 1000 }), { cost: 2 });
   await sp.correctRateLimit(await sp.rateLimits("model", [{ limit: 10, perMs: 1000 }]), { cost: 2 });
   same<Parameters<Simpul["correctRateLimit"]>[0], string | undefined>(true);
+}
+
+export async function streamItemsNarrowByKind(sp: Simpul, lastEventId: string | null): Promise<void> {
+  currentJob().emit("token");
+  sp.topic("t").worker(({ emit }) => emit({ text: "token" }));
+  for await (const item of sp.job("t", "a").stream<string>({ after: lastEventId })) {
+    same<typeof item, StreamItem<string>>(true);
+    if (item.kind === "value") same<typeof item.value, string>(true);
+  }
+}
+
+export function doubleOfAJobNeedsNoEmit(double: Omit<Message, "emit">): Message[] {
+  const stub: typeof currentJob = () => double;
+  const injected = (job = currentJob()) => job;
+  return [double, stub(), injected(double)];
 }

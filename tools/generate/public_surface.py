@@ -285,7 +285,7 @@ def _typescript() -> Iterator[str]:
         for name in re.findall(r"\b(?!type\b)\w+", names):
             yield f"typescript {name}: exists"
             body = re.search(rf"^export (?:class|interface) {name}\b.*?^}}", source, re.MULTILINE | re.DOTALL)
-            members = re.findall(r"^(?:  (?:async )?| +readonly )(\w+)[?:(<]", body[0] if body else "", re.MULTILINE)
+            members = re.findall(r"^(?:  (?:async \*?)?| +readonly )(\w+)[?:(<]", body[0] if body else "", re.MULTILINE)
             yield from (f"typescript {name}.{member}: exists" for member in members if member != "constructor")
 
 

@@ -37,6 +37,7 @@ export {
   type RetryingSteps,
   type StepAttempt,
 } from "./tasks/message";
+export type { StreamItem, StreamOptions } from "./tasks/stream";
 export type { TaskCall } from "./tasks/task-call";
 export type { Transformer } from "./tasks/transformer";
 export type { WorkerHealth } from "./worker/health";

@@ -1,6 +1,7 @@
 """A reader's text equals the job's result, unless it saw a gap."""
 
 import itertools
+import json
 import os
 import random
 import signal
@@ -22,14 +23,22 @@ from tests.harness.redis.redis_servers import redis_cluster
 from tests.harness.suite.release_tier import cases
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, ROOT, cluster, redis_server
 from tests.job_programs.streams import plans
+from tests.typescript.package import built, has_node, run
 
 pytestmark = pytest.mark.slow
+
+
+def node_command(program: str) -> tuple[str, ...]:
+    built()
+    return "node", str(Path(__file__).with_name(program))
+
 
 _PYTHON = (sys.executable, "-m", "simpul", "worker", "tests.job_programs.streams.worker")
 WORKERS: dict[str, Callable[[], tuple[tuple[str, ...], dict[str, str]]]] = {
     "async": lambda: (_PYTHON, {"ASYNC": "1"}),
     "blocking": lambda: (_PYTHON, {}),
     "processes": lambda: ((*_PYTHON, "--processes", "2"), {}),
+    "typescript": lambda: (node_command("worker.mjs"), {}),
 }
 """Each function returns the command of a worker, and its own variables."""
 FAULTS = ("kill", "freeze", None, None, None, None)
@@ -86,6 +95,11 @@ def follow(job: Job[Any], workers: list[subprocess.Popen[bytes]], seed: str, on_
             return items
 
 
+def read_in_typescript(urls: list[str], topic: str, jobs: list[Job[Any]]) -> list[list[Item]]:
+    printed = run(*node_command("reader.mjs"), ",".join(urls), topic, *(job.id for job in jobs), cwd=ROOT)
+    return [[tuple(item) for item in json.loads(line)] for line in printed.splitlines()]
+
+
 def check_jobs(urls: list[str], kind: str, seed: int, topic: str, on_item: Callable[[], None] = lambda: None) -> int:
     """Returns how many readers saw no gap."""
     rng = random.Random(seed)
@@ -99,10 +113,13 @@ def check_jobs(urls: list[str], kind: str, seed: int, topic: str, on_item: Calla
             finally:
                 for job in jobs:
                     job.cancel()  # ends the readers of jobs that hang
+        stored = [[item[1:] for item in job.stream()] for job in jobs]
+        if has_node():
+            assert read_in_typescript(urls, topic, jobs) == stored
         without_gap = 0
-        for job, result, future in zip(jobs, results, reading, strict=True):
+        for later, result, future in zip(stored, results, reading, strict=True):
             expected = {None: "run "} | {name: text for name, text in result["texts"].items() if text}
-            live, later = future.result(), [item[1:] for item in job.stream()]
+            live = future.result()
             for items in (live, later):
                 assert GAP in items or texts_of(items) == expected, items
             without_gap += GAP not in live

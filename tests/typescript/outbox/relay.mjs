@@ -173,6 +173,16 @@ test("signals to a committed job publish its row first, keep their data, and are
   assert.deepEqual(JSON.parse(JSON.stringify(job)), { topic: job.topic, id: job.id });
 });
 
+test("reading the stream of a committed job publishes its row first", async (t) => {
+  withoutSweeps(t);
+  const { commit, work } = await shop(t);
+  const job = await commit("token");
+  const stream = job.stream();
+  const first = stream.next();
+  work({ note: (value) => Promise.all([currentJob().emit(value), first]) });
+  assert.deepEqual([(await first).value.kind, (await stream.next()).value.value], ["begin", "token"]);
+});
+
 test("a job's method does not publish an uncommitted row, and does so after the commit", async (t) => {
   const { db, enqueue } = await shop(t, { max: 2 });
   const job = await db.transaction(async (transaction) => {

@@ -63,3 +63,34 @@ def test_durable_jobs_work_with_a_node_of_release_0_5_0_and_new_features_say_wha
         with running([node]):
             printed = run("node", "old-node.js", cwd=folder, env={"PATH": os.environ["PATH"], "SIMPUL_URL": node.url})
     assert printed.split() == ["0.7.0"] * 3 + ["1", "a", "b", "0.6.0", "0.6.0"]
+
+
+def test_a_job_that_emits_finishes_with_one_warning_on_a_node_of_release_0_13_0(tmp_path: Path) -> None:
+    (folder := tmp_path / "program").mkdir()
+    install(folder)
+    (folder / "old-node.js").write_text("""
+        import { currentJob, Simpul } from "simpul";
+        const sp = new Simpul({ timeoutMs: 60_000, log: { warn: console.log } });
+        const tasks = sp.tasks("chats", { keepMs: 600_000 });
+        tasks.worker({
+          async talk() {
+            const { emit, step, sleep, retrying } = currentJob();
+            await step("outer", () => step("inner", () => emit(1)));
+            await sleep("nap", 1);
+            await retrying({ attempts: 1 }).step("fails", () => Promise.reject(emit(2))).catch(() => {});
+          },
+        });
+        const job = await tasks.enqueue("talk", []);
+        await job.result();
+        await job.stream().next().catch(({ message }) => console.log(message));
+        const { attempts, journal } = await job.status();
+        await sp.close();
+        console.log(attempts, journal.steps[0].nested, journal.steps.at(-1).failure.final);
+    """)
+    with redis_server(tmp_path / "redis") as redis:
+        node = Release(COMMITS["0.13.0"], tmp_path).install(NodeProcess(tmp_path / "node", redis.url))
+        with running([node]):
+            printed = run("node", "old-node.js", cwd=folder, env={"PATH": os.environ["PATH"], "SIMPUL_URL": node.url})
+    assert printed.count("streams need release 0.14.0") == 1
+    assert "Job.stream() needs release 0.14.0" in printed
+    assert printed.endswith("1 true true\n")

@@ -11,6 +11,7 @@ import { noteSend } from "../common/scope";
 import { queueName } from "../steps/signal-queues";
 import { jobStorage } from "../tasks/message";
 import { CHECK_EVERY_MS, ResultWait } from "../tasks/result-waits";
+import { type StreamItem, type StreamOptions, StreamReader } from "../tasks/stream";
 import { isTransformedJob, type Transformer, unwrap, wrap } from "../tasks/transformer";
 import type { Context } from "./context";
 import { currentFamilyJob } from "./family-job";
@@ -76,6 +77,24 @@ export class Job<Result = unknown> {
       throw error;
     });
     return result;
+  }
+
+  /**
+   * What the job emits, in order, until it ends. After the last item, it throws what `result` throws for a job that is
+   * not done. Iterate with `for await`.
+   */
+  async *stream<Value = unknown>(options: StreamOptions = {}): AsyncGenerator<StreamItem<Value>, void> {
+    checkOptions(options, ["after", "signal"]);
+    const { signal } = options;
+    const { transport } = this.#context;
+    const reader = new StreamReader(transport, this, options);
+    if (this.#publish) await this.#publishRow(signal);
+    let found: JobStatus;
+    do {
+      yield* reader.items<Value>();
+      found = await transport.post("/queue/find", { topic: this.topic, id: this.id }, { signal });
+    } while (!FINAL_STATES.includes(found.state)); // a redrive or a rerun has come in between
+    if (found.state !== "done" || found.result_dropped) throw whyNoResult(this, found);
   }
 
   /** A waiting job never starts, and a running one has its signal aborted. False if it had already ended otherwise. */

@@ -3,7 +3,7 @@
 import { after, clearTimeout, now } from "../common/clock";
 import { allowManyListeners } from "../common/listeners";
 import type { Logger } from "../common/log";
-import { Scope } from "../common/scope";
+import type { Scope } from "../common/scope";
 import type { StepAttempt } from "../tasks/message";
 import type { Run } from "./run";
 
@@ -13,14 +13,13 @@ const BLOCKED_MS = 100;
 /** Settles like `work`, or throws a TimeoutError. Once the run is interrupted, the run limits the wait instead. */
 export async function withTimeout(
   run: Run,
-  step: Scope,
+  attempt: Scope,
   timeoutMs: number,
   work: (attempt: StepAttempt) => unknown,
   log: Logger,
 ): Promise<unknown> {
   const jobSignal = run.owner.message.signal;
   jobSignal.throwIfAborted();
-  const attempt = new Scope("attempt", step.name, step);
   const controller = new AbortController();
   const overdueAt = now() + Math.max(timeoutMs, 0) + BLOCKED_MS;
   let timer: NodeJS.Timeout | undefined;
@@ -48,7 +47,7 @@ export async function withTimeout(
       });
     });
   } finally {
-    if (now() > overdueAt && !controller.signal.aborted) run.pitfalls?.onTimeoutMissed(step.name);
+    if (now() > overdueAt && !controller.signal.aborted) run.pitfalls?.onTimeoutMissed(attempt.name);
     clearTimeout(timer);
     jobSignal.removeEventListener("abort", onInterrupted);
   }

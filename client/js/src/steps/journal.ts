@@ -10,8 +10,7 @@ import { encodeResult } from "../tasks/transformer";
 import { Backlog } from "./backlog";
 import { FailureWriter } from "./failure-writer";
 import { JournalSize } from "./journal-size";
-import type { RunOwner } from "./run";
-import type { StepOrder } from "./step-order";
+import type { Run, RunOwner } from "./run";
 
 export type Step = Schemas["Step"];
 /** A step of an earlier run, with its position among the concluded ones. Its backoff ends at `dueAt`, by `now()`. */
@@ -75,6 +74,7 @@ export class Journal {
   private readonly nestedNames = new Set<string>();
   private nodesMarkNested = true;
   private nodesStoreRunTimes = true;
+  private nodesStoreGaps = true;
   private loading: Promise<number | undefined> | undefined;
   /** In the order in which the steps ended. The first of them are in flight. */
   private readonly pending: PendingResult[] = [];
@@ -86,16 +86,15 @@ export class Journal {
   private lastWrite: Promise<unknown> = Promise.resolve();
   private cleanups: Schemas["Cleanup"][] = [];
   private readonly usedCleanupNames = new Set<string>();
+  private readonly owner: RunOwner;
 
-  /** `retryMs`: for how long a write is retried during an outage. */
   constructor(
     private readonly requests: WorkerRequests,
-    private readonly owner: RunOwner,
-    private readonly order: StepOrder,
-    private readonly retryMs: number,
+    private readonly run: Run,
   ) {
+    this.owner = run.owner;
     this.failures = new FailureWriter(requests);
-    this.size = new JournalSize(owner, requests.log);
+    this.size = new JournalSize(run.owner, requests.log);
   }
 
   get earlierSteps(): Iterable<Step> {
@@ -170,7 +169,7 @@ export class Journal {
 
   /** Resolves after the concurrent steps that were stored before this one. */
   replay(step: StoredStep): Promise<Step> {
-    return new Promise((resolve) => this.order.add(step.position, () => resolve(step), kindOf(step)));
+    return new Promise((resolve) => this.run.order.add(step.position, () => resolve(step), kindOf(step)));
   }
 
   /** Resolves in the same order. Results that are ready together share a request. */
@@ -206,7 +205,9 @@ export class Journal {
   async storeFailure(failure: Omit<Schemas["FailStepRequest"], "receipt">): Promise<Step> {
     const request = { ...failure, receipt: this.owner.message.receipt };
     const post = (nested?: true, isTimed?: true) =>
-      this.failures.writeAttempt({ ...request, nested, run_ms: isTimed && request.run_ms });
+      this.afterFlush((stream_gap) =>
+        this.failures.writeAttempt({ ...request, nested, run_ms: isTimed && request.run_ms, stream_gap }),
+      );
     const send = () => this.withRunTimes(failure.name, post).catch(explainOldNodes("job.retrying()", "0.7.0"));
     return this.conclude(send, `failure of step ${failure.name}`);
   }
@@ -254,6 +255,7 @@ export class Journal {
       });
       return pause.signals ? response.catch(explainOldNodes("waitForAny")) : response;
     };
+    if (this.run.emitter) await this.run.flushStream();
     const { suspended, step, data } = await this.write(send).catch((error: unknown) => {
       throw this.onWriteFailed(error, `${pause.kind} ${pause.name}`);
     });
@@ -277,7 +279,7 @@ export class Journal {
   }
 
   private resumeLast(resume: () => void): void {
-    this.order.add(this.steps.size + this.storedCount++, resume);
+    this.run.order.add(this.steps.size + this.storedCount++, resume);
   }
 
   private async storePending(): Promise<void> {
@@ -315,7 +317,8 @@ export class Journal {
       const encode = ({ members, runMs }: PendingResult) => (isTimed ? `"run_ms":${runMs},${members}` : members);
       let members = encode(first!);
       if (others.length > 0) members += `,"following":[${others.map((other) => `{${encode(other)}}`).join()}]`;
-      return this.post("/queue/step", withNested(members, nested));
+      members = withNested(members, nested);
+      return this.afterFlush((hasGap) => this.post("/queue/step", hasGap ? `"stream_gap":true,${members}` : members));
     };
     const { following = [], ...step } = await this.writeInOrder(() => this.withRunTimes(first!.name, post));
     return [step, ...following];
@@ -344,6 +347,7 @@ export class Journal {
       this.concurrentWaits = response.concurrent_waits;
       for (const { name } of this.earlierSteps) this.allNames.add(name);
       for (const { name, data } of signals) this.signals.set(name, data);
+      if (response.has_stream) this.run.openStream().voidStale(response.stale_steps ?? []);
       return postpone_ms;
     } catch (error) {
       this.loading = undefined;
@@ -353,6 +357,18 @@ export class Journal {
 
   private post<P extends Path>(path: P, members: string): Promise<Answer<P>> {
     return this.requests.postMembers(path, this.withReceipt(members));
+  }
+
+  /** A stored step emits nothing again. So if its items may be lost, the same request stores a gap. */
+  private async afterFlush<Response>(post: (hasGap?: true) => Promise<Response>): Promise<Response> {
+    const isFlushed = !this.run.emitter || (await this.run.flushStream());
+    if (isFlushed || !this.nodesStoreGaps) return post();
+    return post(true).catch((error: unknown) => {
+      const { code, fields } = asSimpulError(error);
+      if (code !== "field_unknown" || fields.field !== "stream_gap") throw error;
+      this.nodesStoreGaps = false; // they are older than 0.14.0
+      return post();
+    });
   }
 
   /** Like `withMark`, and adds the run times, unless the nodes are older than 0.12.0. */
@@ -390,7 +406,7 @@ export class Journal {
   }
 
   private async write<Response>(send: () => Promise<Response>): Promise<Response> {
-    for (const deadline = now() + this.retryMs; ; await sleep(RETRY_DELAY_MS, this.requests.signal)) {
+    for (const deadline = now() + this.run.stepWaitMs; ; await sleep(RETRY_DELAY_MS, this.requests.signal)) {
       try {
         return await send();
       } catch (thrown) {

@@ -9,13 +9,16 @@ import { causesOf, errorSummary } from "../common/error-text";
 import { isStoreFull, Reject, Retry, SimpulError } from "../common/errors";
 import type { Logger } from "../common/log";
 import { currentScope, Scope } from "../common/scope";
+import type { WorkerRequests } from "../queue/worker-requests";
 import { UnknownTask } from "../tasks/failure";
 import type { Hooks } from "../tasks/hooks";
 import type { Handler, Message } from "../tasks/message";
 import type { Transformer } from "../tasks/transformer";
 import { BusyLocks } from "./busy-locks";
+import { Emitter } from "./emitter";
 import type { Pitfalls } from "./pitfalls";
 import { StepOrder } from "./step-order";
+import { outputOf } from "./step-output";
 import { CallErrors } from "./unawaited";
 
 /** A run waits for a step for the visibility timeout, but at least this long. */
@@ -90,7 +93,10 @@ export class Run {
   stepsInBackoff = 0;
   /** Set by its first step. */
   pitfalls: Pitfalls | undefined;
+  /** Only if the job has emitted, in this run or an earlier one. */
+  emitter: Emitter | undefined;
   readonly order: StepOrder;
+  private readonly log: Logger;
   private readonly root = new Scope("phase", "");
   /** That of the handler is the root, unless there are hooks. */
   private handlerScope: Scope | undefined;
@@ -112,11 +118,12 @@ export class Run {
   constructor(
     readonly owner: RunOwner,
     readonly settings: RunSettings,
-    private readonly log: Logger,
+    private readonly requests: WorkerRequests,
   ) {
+    this.log = requests.log;
     this.order = new StepOrder(new BusyLocks(this.root, this.briefWaitMs));
     this.root.onCrash = (error) =>
-      log.error(`${owner.label} has started code whose unhandled error ends the process: ${errorSummary(error)}`);
+      this.log.error(`${owner.label} has started code whose unhandled error ends the process: ${errorSummary(error)}`);
   }
 
   /** For how long it waits for one step. */
@@ -165,12 +172,14 @@ export class Run {
     // Hooks see the end of the function only after its steps have ended, and may have steps of their own.
     const runHooks = () => hooks.runJob(message, () => runHandler(new Scope("phase", "", this.callerScope)));
     let hasReturned = false;
+    let isDone = false;
     try {
       const result = await (hooks.aroundJob.size > 0 ? this.runPhase(this.root, runHooks) : runHandler(this.root));
       if (this.owner.hasNoticedCancel || this.pitfalls?.cancellation) {
         // The function may have skipped work, and an ack would discard its cleanups.
         if (this.pitfalls?.hasCleanup || (await this.owner.hasStoredCleanup())) throw this.owner.interruption!;
       }
+      isDone = !this.suspension;
       hasReturned = !this.owner.interruption;
       return result;
     } catch (error) {
@@ -182,6 +191,7 @@ export class Run {
       this.rootWork = undefined;
       this.pitfalls = undefined;
       this.isOver = true;
+      if (isDone) this.emitter?.complete();
       this.callErrors?.onRunOver(this.suspension !== undefined);
       this.phases.clear();
       this.leftoverRejection = undefined;
@@ -190,6 +200,8 @@ export class Run {
       // Unless the run is suspended, a function under a lock that is not blocked continues, and releases it by itself.
       this.releaseLocks([...this.root.open].filter(({ isBlocked }) => isBlocked || this.suspension));
       if (this.lockReleases.length > 0) await Promise.all(this.lockReleases);
+      if (this.emitter) await this.flushStream();
+      this.emitter?.end();
       const checking = hasReturned && this.owner.onReturned();
       if (checking) await checking;
     }
@@ -211,6 +223,31 @@ export class Run {
     };
     const watched = settle();
     return watched;
+  }
+
+  /** After a cancel it still emits, because a job that ignores the cancel may be done. */
+  emit(value: unknown): void {
+    if (!this.suspension) this.openStream().emit(value, outputOf(this.callerScope));
+  }
+
+  openStream(): Emitter {
+    if (!this.emitter) {
+      this.emitter = new Emitter(this.requests, this.owner);
+      if (this.isOver) this.emitter.end();
+    }
+    return this.emitter;
+  }
+
+  /** The step has failed for good. A cancelled job keeps what it has emitted so far. */
+  voidOutput(step: Scope): void {
+    if (!this.suspension && this.owner.interruption?.code !== "job_cancelled") this.emitter?.void(step.name);
+  }
+
+  /** Returns false if items may be missing without a gap. The wait never makes the job exceed its time limit. */
+  async flushStream(): Promise<boolean> {
+    if (!this.emitter) return true;
+    const leftMs = this.root.startedAt + this.settings.timeLimitMs - this.timeLimitMarginMs / 2 - now();
+    return await this.emitter.flush(Math.min(this.briefWaitMs, leftMs));
   }
 
   /** Ends the run as if the function had returned. */
@@ -242,6 +279,7 @@ export class Run {
   }
 
   onResultRejected(step: Scope, rejection: Reject): void {
+    if (step.kind === "step") this.voidOutput(step);
     if (step.phaseOutcome && !this.isOver) this.leftoverRejection ??= rejection;
   }
 
@@ -284,6 +322,10 @@ export class Run {
       if (now() >= endsAt || isNeedless() || this.runningSteps().length + this.runningLocks().length === 0) return;
       await this.untilChanged(endsAt);
     }
+  }
+
+  private get timeLimitMarginMs(): number {
+    return Math.min(TIME_LIMIT_MARGIN_MS, this.settings.timeLimitMs / 10);
   }
 
   private untilChanged(endsAt: number): Promise<void> {
@@ -368,9 +410,8 @@ export class Run {
 
   /** Waits until `running` is empty, and abandons each scope that takes too long. It also checks at `dueAt`. */
   private async waitForScopes(running: () => Scope[], dueAt = Infinity): Promise<void> {
-    const { timeLimitMs } = this.settings;
     const beganAt = now();
-    const limitAt = this.root.startedAt + timeLimitMs - Math.min(TIME_LIMIT_MARGIN_MS, timeLimitMs / 10);
+    const limitAt = this.root.startedAt + this.settings.timeLimitMs - this.timeLimitMarginMs;
     const deadlineOf = ({ startedAt }: Scope) =>
       this.owner.interruption
         ? Math.min(this.interruptedAt + UNWIND_MS, beganAt + this.stepWaitMs)

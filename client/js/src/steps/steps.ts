@@ -7,7 +7,7 @@ import { traceLines } from "../common/error-text";
 import { asSimpulError, Reject, SimpulError, StepFailed } from "../common/errors";
 import type { Logger } from "../common/log";
 import { checkOptions, checkOptionsWithTimeout } from "../common/options";
-import type { Scope } from "../common/scope";
+import { Scope } from "../common/scope";
 import type { EncodingContext } from "../queue/outgoing";
 import type { WorkerRequests } from "../queue/worker-requests";
 import type { ReceivedSignal, RetryingOptions, RetryingSteps } from "../tasks/message";
@@ -35,6 +35,7 @@ import { ReplayCheck } from "./replay-check";
 import { countsAsAttempt, DELAY_MS_MAX, describeFailure, RetryPolicy } from "./retrying";
 import type { Run } from "./run";
 import { isReceive, SignalQueues } from "./signal-queues";
+import { StepOutput } from "./step-output";
 import { Suspender } from "./suspender";
 import { reportIfUnawaited } from "./unawaited";
 
@@ -67,7 +68,7 @@ export class Steps {
     requests: WorkerRequests,
     private readonly run: Run,
   ) {
-    this.journal = new Journal(requests, run.owner, run.order, run.stepWaitMs);
+    this.journal = new Journal(requests, run);
     this.log = requests.log;
     this.misfits = new Misfits(run, this.journal, this.log);
     this.pitfalls = run.pitfalls = new Pitfalls(run.owner, this.log);
@@ -216,10 +217,15 @@ export class Steps {
     const timeoutMs = policy?.timeoutMs;
     const startedAt = now();
     const runMs = () => Math.round(Math.min(Math.max(now() - startedAt, 0), DELAY_MS_MAX));
+    const call = policy ? new Scope("attempt", scope.name, scope) : scope;
+    const output = new StepOutput(call);
+    run.emitter?.begin(output);
     let result: unknown;
     try {
-      result = await (timeoutMs === undefined ? work() : withTimeout(run, scope, timeoutMs, work, this.log));
+      result = await (timeoutMs === undefined ? call.enter(work) : withTimeout(run, call, timeoutMs, work, this.log));
+      output.isOpen = false;
     } catch (error) {
+      output.isOpen = false;
       if (timeoutMs !== undefined) {
         // A wait inside the attempt may be suspending the job, which would then not wake for this failure.
         while (this.openCalls.suspending) await this.openCalls.suspending;
@@ -229,6 +235,7 @@ export class Steps {
         return this.stored(scope, () => this.storeFailure(scope, error, policy, attempt, runMs()));
       }
       journal.releaseName(scope.name); // it may be tried again in the same run
+      run.voidOutput(scope);
       run.onStepFailed(scope.name, error);
       this.pitfalls.onStepError(scope, error);
       throw error;
@@ -247,6 +254,7 @@ export class Steps {
     const failed = `step "${name}" failed on attempt ${attempt} of ${policy.attempts}`;
     this.log.warn(`${this.run.owner.label}: ${failed}:`, traceLines(cause));
     const delayMs = policy.delayMs(attempt, cause);
+    if (delayMs === undefined) this.run.voidOutput(scope);
     const failure = { name, attempt, ...describeFailure(cause), retry_in_ms: delayMs, beside: stepsBeside(scope) };
     return { ...(await this.journal.storeFailure({ ...failure, run_ms: runMs })), cause, delayMs };
   }

@@ -29,6 +29,13 @@ export interface Message<Data = unknown> {
    */
   progress(value: unknown): void;
   /**
+   * `emit(value: unknown): void` appends plain JSON to the job's stream, which `Job.stream` reads. The job needs
+   * `keepMs`. It never waits and never throws: a value that cannot be stored becomes a gap.
+   *
+   * Every real job has it. It is optional, so that test doubles without it compile, and `any`, so that calls need no `?.`.
+   */
+  emit?: any; // eslint-disable-line @typescript-eslint/no-explicit-any
+  /**
    * Calls `run` and stores its result, unless an earlier attempt has stored a step of this name. Returns the result as
    * JSON has it, on the first run too: see `Jsonified`. A step that is interrupted before it is stored runs again.
    * The job fails, completes or sleeps only after its running steps have ended.

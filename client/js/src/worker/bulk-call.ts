@@ -62,6 +62,13 @@ export class BulkCall extends Delivery {
     throw notInBulk();
   }
 
+  protected override emit(): void {
+    this.requests.log.warnOnce(
+      `${this.message.topic}: the bulk worker emits values that are dropped, because a stream belongs to one message. ` +
+        "Use a task or topic.worker.",
+    );
+  }
+
   protected override setProgress(): never {
     throw notInBulk();
   }

@@ -41,7 +41,7 @@ export class Delivery {
   private controller: AbortController | undefined;
 
   constructor(
-    private readonly requests: WorkerRequests,
+    protected readonly requests: WorkerRequests,
     { id, receipt, attempt, message, handle_alone }: Delivered,
     readonly fetchedAt: number,
     private readonly leases: { flushProgress(delivery: Delivery): Promise<void> | undefined },
@@ -63,6 +63,7 @@ export class Delivery {
         return getSignal();
       },
       progress: (value) => this.setProgress(value),
+      emit: (value: unknown) => this.emit(value),
       step: (name, run) => this.run!.watch(this.steps.step(name, run)),
       sleep: (name, ms) => this.run!.watch(this.steps.sleep(name, ms)),
       waitFor: (name, options) => this.run!.watch(this.steps.waitFor(name, options)),
@@ -96,7 +97,7 @@ export class Delivery {
   /** Settles with the handler, or resolves when the job is suspended. */
   start(settings: RunSettings): Promise<unknown> {
     if (isTransformedJob(this.message.data)) this.transformer = settings.transformers.get(this.message.topic);
-    this.run = new Run(this, settings, this.requests.log);
+    this.run = new Run(this, settings, this.requests);
     return this.run.execute();
   }
 
@@ -174,6 +175,10 @@ export class Delivery {
     this.controller ??= new AbortController();
     this.abortSignal();
     return this.controller.signal;
+  }
+
+  protected emit(value: unknown): void {
+    this.run?.emit(value);
   }
 
   protected setProgress(value: unknown): void {

@@ -1,0 +1,77 @@
+/** Reads what a job emits. */
+
+import type { Schemas } from "../common/api";
+import { now, sleep } from "../common/clock";
+import { clientClosed, explainOldNodes } from "../common/errors";
+import type { Transport } from "../transport/transport";
+
+/** The least time between two requests, so that a reader's cost does not grow with the rate of values. */
+const POLL_INTERVAL_MS = 100;
+const LONG_POLL_MS = 60_000;
+
+/** An item of `Job.stream`. At `begin`, forget the earlier values of `step`. At a `gap`, forget all values. */
+export type StreamItem<Value = unknown> = {
+  /** Pass it as `after` to continue from here. */
+  id: string;
+  /** The innermost step that has emitted it; null outside of steps. */
+  step: string | null;
+} & ({ kind: "value"; value: Value } | { kind: "begin"; value: null } | { kind: "gap"; value: null });
+
+export interface StreamOptions {
+  /** The `id` of the last item that you have. */
+  after?: string | null;
+  /** Ends the reading with the signal's reason, also while it waits for an item. */
+  signal?: AbortSignal;
+}
+
+/** @internal It has a request or a timer only while its caller waits, so an early `break` leaves nothing behind. */
+export class StreamReader {
+  private readonly closeCount: number;
+  private readonly signal: AbortSignal | undefined;
+  private after: string | undefined;
+  private nextPollAt = 0;
+
+  constructor(
+    private readonly transport: Transport,
+    private readonly job: { topic: string; id: string },
+    { after, signal }: StreamOptions,
+  ) {
+    this.closeCount = transport.closeCount;
+    this.signal = signal;
+    this.after = after ?? undefined;
+  }
+
+  /** The items up to the job's end. */
+  async *items<Value>(): AsyncGenerator<StreamItem<Value>, void> {
+    for (;;) {
+      const page = await this.poll();
+      for (const item of page.items) {
+        this.signal?.throwIfAborted();
+        this.after = item.id;
+        yield item as StreamItem<Value>;
+      }
+      if (page.end) return;
+    }
+  }
+
+  private async poll(): Promise<Schemas["StreamPage"]> {
+    const { job, after, signal } = this;
+    if (now() < this.nextPollAt) await sleep(this.nextPollAt - now(), signal);
+    this.throwIfClosed();
+    const request = { topic: job.topic, id: job.id, after, wait_ms: LONG_POLL_MS };
+    try {
+      // In the lane of the other long polls, many readers would delay the waits for locks.
+      const page = await this.transport.post("/queue/read-stream", request, { signal, lane: "unlimited" });
+      this.nextPollAt = page.more ? 0 : now() + POLL_INTERVAL_MS;
+      return page;
+    } catch (error) {
+      this.throwIfClosed();
+      return explainOldNodes("Job.stream()", "0.14.0")(error);
+    }
+  }
+
+  private throwIfClosed(): void {
+    const { topic, id } = this.job;
+    if (this.transport.closeCount !== this.closeCount) throw clientClosed(`the stream of job ${id} of ${topic}`);
+  }
+}

@@ -1,0 +1,300 @@
+// `job.emit` and `job.stream`. test_node_programs.py runs this with a real node.
+import assert from "node:assert/strict";
+import { getEventListeners, once } from "node:events";
+import { test } from "node:test";
+
+import { currentJob, JobFailed, Reject } from "simpul";
+import superjson from "superjson";
+
+import {
+  client,
+  durable,
+  gate,
+  HANG_MS,
+  internals,
+  KEEP,
+  mockWorker,
+  NEVER,
+  output,
+  range,
+  shorten,
+  until,
+} from "./helpers.mjs";
+
+internals("steps/run").BRIEF_WAIT_MS = HANG_MS; // a slow node would cause gaps
+
+const STORED = [200, { dropped: false }];
+const refusal = (status, code, fields) => [status, { code, retry: "no", ...fields }];
+const bodiesOf = (requests, path) => requests.filter((request) => request.path === path).map(({ body }) => body);
+
+/** The stream as lines. The code of its error is the last. */
+async function read(job, options) {
+  const lines = [];
+  try {
+    for await (const { kind, step, value } of job.stream(options)) {
+      lines.push({ value: `${step}: ${value}`, begin: `begin ${step}`, gap: "gap" }[kind]);
+    }
+  } catch (error) {
+    lines.push(error.code ?? error);
+  }
+  return lines;
+}
+
+function emitAndThrow(value, error = new Error("down")) {
+  currentJob().emit(value);
+  throw error;
+}
+
+test("a value belongs to the innermost step, also beside a concurrent step and under a lock", async (t) => {
+  const { sp, job, log } = await durable(t, async ({ emit, step }) => {
+    const [first, second] = [gate(), gate()];
+    await step("outer", async () => {
+      emit(1);
+      const left = step("left", async () => {
+        emit(2);
+        first.open();
+        await second.opened;
+        emit(4);
+      });
+      await first.opened;
+      await Promise.all([left, step("right", () => second.open(emit(3)))]);
+      await sp.withLock("stream", () => emit(5));
+    });
+    emit(6);
+  });
+  const inner = ["begin left", "left: 2", "begin right", "right: 3", "left: 4"];
+  assert.deepEqual(await read(job), ["begin outer", "outer: 1", ...inner, "outer: 5", "begin null", "null: 6"]);
+  assert.deepEqual(log.warnings, []);
+});
+
+test("a suspension flushes, a replayed step emits nothing, and a later step begins without a value", async (t) => {
+  shorten(t, "steps/emitter", "INTERVAL_MS", 10 * HANG_MS);
+  const { job, stopsAt } = await durable(t, async ({ emit, step, waitFor }) => {
+    await step("a", () => emit(1));
+    emit(2);
+    await waitFor("go");
+    await step("b", () => {});
+  });
+  await stopsAt("go");
+  await job.signal("go");
+  assert.deepEqual(await read(job), ["begin a", "a: 1", "begin null", "null: 2", "begin null", "null: 2", "begin b"]);
+});
+
+for (const timeoutMs of [undefined, 1]) {
+  test(`a retry drops the late values of an attempt that has ${timeoutMs ? "timed out" : "thrown"}`, async (t) => {
+    const retried = gate();
+    let late;
+    const { job } = await durable(t, ({ emit, retrying }) =>
+      retrying({ backoffMs: 0, timeoutMs }).step("a", async () => {
+        if (late) {
+          retried.open();
+          await late;
+          return emit(2);
+        }
+        emit(1);
+        late = retried.opened.then(() => emit("late"));
+        await (timeoutMs ? NEVER : Promise.reject(new Error("down")));
+      }),
+    );
+    assert.deepEqual(await read(job), ["begin a", "a: 1", "begin a", "a: 2"]);
+  });
+}
+
+for (const [title, run] of [
+  ["throws", ({ step }) => step("a", () => emitAndThrow(1))],
+  ["has used its attempts", ({ retrying }) => retrying({ attempts: 1 }).step("a", () => emitAndThrow(1))],
+  ["has a result without JSON", ({ step, emit }) => step("a", () => [emit(1), 1n])],
+]) {
+  test(`the text of a step that ${title} is void`, async (t) => {
+    const { job } = await durable(t, (message) => run(message).catch(() => {}));
+    assert.deepEqual(await read(job), ["begin a", "a: 1", "begin a"]);
+  });
+}
+
+for (const [title, restarted, expected] of [
+  ["another step", ({ step }) => step("b", () => {}), ["begin a", "begin b"]],
+  ["no step", ({ emit }) => emit(2), ["begin null", "null: 2", "begin a"]],
+]) {
+  test(`a failure ends the stream with JobFailed, and a restart with ${title} voids the old text`, async (t) => {
+    let runs = 0;
+    const { job, tasks } = await durable(t, async (message) => {
+      if (runs++ > 0) return restarted(message);
+      await message.step("a", () => message.emit(1));
+      throw new Reject("no");
+    });
+    const stream = job.stream();
+    await stream.next();
+    const { value: last } = await stream.next();
+    await assert.rejects(stream.next(), JobFailed);
+    await tasks.topic.redrive({ restart: true });
+    assert.deepEqual(await read(job, { after: last.id }), expected);
+  });
+}
+
+test("emit does not throw after a cancel or the end, and the text so far stays", async (t) => {
+  const { job, events } = await durable(t, ({ emit, step, signal }) =>
+    step("a", async () => {
+      events.push(emit);
+      await Promise.all([once(signal, "abort"), job.cancel()]);
+      emitAndThrow(1, signal.reason);
+    }),
+  );
+  assert.deepEqual(await read(job), ["begin a", "a: 1", "job_cancelled"]);
+  events[0]("late");
+});
+
+test("values are plain JSON with a transformer, and those without that form are gaps with one warning", async (t) => {
+  const { sp, log } = client(t);
+  const tasks = sp.tasks(`stream values ${process.pid}`, { ...KEEP, transformer: superjson });
+  const [cycle, changed, largest] = [[], { n: 1 }, "é".repeat(8191)];
+  cycle.push(cycle);
+  const refused = [1n, cycle, NaN, new Map(), Symbol(), () => {}, { toJSON: assert.fail }, `${largest}x`];
+  tasks.worker({
+    run() {
+      [...refused, undefined, new Date(0), "\ud83d", changed, largest].forEach({ ...currentJob() }.emit);
+      changed.n = 2;
+      return 1n;
+    },
+  });
+  const { topic, id } = await tasks.enqueue("run", []);
+  const seen = [];
+  for await (const { kind, value } of client(t).sp.job(topic, id).stream()) seen.push(kind === "value" ? value : kind);
+  assert.deepEqual(seen, [
+    "begin",
+    ...refused.map(() => "gap"),
+    null,
+    new Date(0).toJSON(),
+    "\ufffd",
+    { n: 1 },
+    largest,
+  ]);
+  assert.equal(log.warnings.length, 1);
+});
+
+test("a flood keeps its newest values after a gap", async (t) => {
+  const { job } = await durable(t, ({ emit }) => range(100_000).forEach(emit));
+  const lines = await read(job);
+  const kept = lines.slice(lines.lastIndexOf("gap") + 1);
+  const all = range(100_000).map((value) => `null: ${value}`);
+  assert.ok(kept.length > 20_000 && kept.length < 30_000);
+  assert.deepEqual(kept, all.slice(-kept.length));
+});
+
+test("a reader continues after a break, and ends at an abort or a close", async (t) => {
+  const finish = gate();
+  const { job } = await durable(t, async ({ emit }) => {
+    emit(1);
+    await finish.opened;
+  });
+  const [controller, reason] = [new AbortController(), new Error("the browser has left")];
+  const { signal } = controller;
+  let after;
+  for await (const item of job.stream({ after: null, signal })) {
+    after = item.id;
+    if (item.kind === "value") break;
+  }
+  assert.deepEqual(getEventListeners(signal, "abort"), []);
+  const [waiting, withinPage] = [read(job, { after, signal }), job.stream({ signal })];
+  await withinPage.next();
+  controller.abort(reason);
+  await assert.rejects(withinPage.next(), reason);
+  assert.deepEqual([await waiting, await read(job, { signal })], [[reason], [reason]]);
+
+  const { sp } = client(t);
+  const [closed] = await Promise.all([read(sp.job(job.topic, job.id), { after }), sp.close()]);
+  assert.deepEqual(closed, ["client_closed"]);
+  finish.open();
+  assert.deepEqual(await read(job, { after }), []);
+  assert.deepEqual(await read(job, { after: "unknown" }), ["gap", "begin null", "null: 1"]);
+  await assert.rejects(job.stream({ from: after }).next(), TypeError);
+});
+
+for (const [kind, warning] of [
+  ["worker", /needs `keepMs`/],
+  ["bulkWorker", /belongs to one message/],
+]) {
+  test(`a ${kind} whose message has no stream completes it with one warning`, async (t) => {
+    const { sp, log } = client(t);
+    const topic = sp.topic(`no stream ${kind} ${process.pid}`);
+    await topic.publish(1);
+    const worker = topic[kind](() => range(2).forEach(currentJob().emit));
+    await once(worker, "completed");
+    assert.equal(log.warnings.length, 1);
+    assert.match(log.warnings[0], warning);
+  });
+}
+
+test("the first value goes at once, and later ones share a request", async (t) => {
+  shorten(t, "steps/emitter", "INTERVAL_MS", 10 * HANG_MS);
+  const handle = async ({ emit }) => {
+    for (const value of [1, 2, 3]) {
+      emit(value);
+      await sent("/queue/emit");
+      await sp.cache.put("a round trip", 1);
+    }
+  };
+  const { sp, sent, requests } = await mockWorker(t, handle, { "/queue/emit": () => STORED });
+  await sent("/queue/ack");
+  const batches = bodiesOf(requests, "/queue/emit").map(
+    ({ number, items, more }) => `${number} ${items.length} ${more}`,
+  );
+  assert.deepEqual(batches, ["1 2 true", "2 2 false"]);
+});
+
+test("a job that never emits sends nothing for a stream", async (t) => {
+  const { sent, requests } = await mockWorker(t, ({ step }) => step("a", () => 1));
+  await sent("/queue/ack");
+  assert.doesNotMatch(JSON.stringify(requests.map(({ path, body }) => [path, body])), /emit|stream/);
+});
+
+for (const [title, response, warning, hasGap] of [
+  ["is refused", refusal(403, "scope_missing"), /has a gap/, true],
+  ["meets old scripts", [200, { dropped: true, reason: "script_absent" }], /release 0\.14\.0/, true],
+  ["meets a full Redis", [200, { dropped: true, reason: "memory" }], /nearly full/, undefined],
+]) {
+  test(`if a batch ${title}, the job completes with a gap and one warning`, async (t) => {
+    const handle = ({ step, emit }) => step("a", () => emit(1));
+    const { sent, log } = await mockWorker(t, handle, { "/queue/emit": () => response });
+    await sent("/queue/ack");
+    assert.deepEqual([(await sent("/queue/step")).body.stream_gap, log.warnings.length], [hasGap, 1]);
+    assert.match(log.warnings[0], warning);
+  });
+}
+
+test("a batch without a response delays only the first step, and each step stores a gap", async (t) => {
+  shorten(t, "steps/run", "BRIEF_WAIT_MS", 1);
+  const responded = gate();
+  const handle = async ({ step, emit, retrying }) => {
+    await step("a", () => emit(1));
+    internals("steps/run").BRIEF_WAIT_MS = 10 * HANG_MS;
+    await retrying({ attempts: 1 }).step("b", () => emitAndThrow(2));
+  };
+  const { sent, requests } = await mockWorker(t, handle, { "/queue/emit": () => responded.opened });
+  await sent("/queue/ack");
+  responded.open(STORED);
+  for (const path of ["/queue/step", "/queue/fail-step"]) assert.equal((await sent(path)).body.stream_gap, true);
+  await until(() => bodiesOf(requests, "/queue/emit").length === 2);
+});
+
+test("a stream works with fake timers, and no timer or abandoned reader keeps the process alive", async () => {
+  const printed = await output(`
+    for (const name of ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"]) globalThis[name] = () => ({});
+    Date.now = () => 0;
+    const { currentJob, Simpul } = require("simpul");
+    (async () => {
+      const sp = new Simpul({ timeoutMs: ${HANG_MS} });
+      const tasks = sp.tasks("stream with fake timers", { keepMs: 600_000 });
+      let finish;
+      const run = () => new Promise((resolve) => {
+        finish = resolve;
+        [1, 2].forEach(currentJob().emit);
+      });
+      const worker = tasks.worker({ run });
+      const stream = (await tasks.enqueue("run", [])).stream();
+      for (let count = 0; count < 3; count++) console.log((await stream.next()).value.value);
+      require("./node_modules/simpul/dist/steps/emitter.js").INTERVAL_MS = ${10 * HANG_MS};
+      finish();
+      await worker.stop();
+    })();`);
+  assert.equal(printed, "null\n1\n2");
+});
