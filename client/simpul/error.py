@@ -32,6 +32,12 @@ class SimpulError(Exception):
     def __str__(self) -> str:
         return f"{self.detail} {self.action}".strip()
 
+    def _reword(self, detail: str, action: str | None = None, fields: dict[str, Any] | None = None) -> None:
+        """Replace the given parts in place, so that the error keeps its class, code, status and traceback."""
+        action = self.action if action is None else action
+        fields = self.fields if fields is None else fields
+        SimpulError.__init__(self, detail, action, fields)  # also sets `args`, from which pickle rebuilds the error
+
 
 _OWN = {"code", "status", "title", "detail", "action", "retry", "type", "fields", "args"}
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from simpul.error import SimpulError
 from simpul.errors import FieldUnknown, ScriptAbsent
 
 
@@ -15,5 +14,5 @@ def needing(feature: str, release: str) -> Iterator[None]:
         yield
     except (FieldUnknown, ScriptAbsent) as error:
         detail = f"{feature} needs release {release} on all nodes."
-        SimpulError.__init__(error, detail, "Upgrade them, and activate their scripts.", error.fields)
+        error._reword(detail, "Upgrade them, and activate their scripts.")
         raise

@@ -133,7 +133,7 @@ class LockOptions(msgspec.Struct, frozen=True):
         message = about_own_hold(error.fields, owner, "" if self.owner else kind, caller)
         if message is not None:
             detail, advice = message
-            SimpulError.__init__(error, detail, PERMIT_ADVICE if self.limit else advice, error.fields)
+            error._reword(detail, PERMIT_ADVICE if self.limit else advice)
 
     def _is_late(self, reply: Reply) -> bool:
         """Whether a granted lock is already so near its end that nobody may begin to work under it."""

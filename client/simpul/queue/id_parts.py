@@ -23,4 +23,4 @@ def add_progress(error: SimpulError, field: str, done: int) -> None:
     """Let an error say what the earlier requests of its call have done. `field`: purged, redriven or kicked."""
     if done:
         detail = f"{done} message(s) were {field}, and then a request failed: {error.detail}"
-        SimpulError.__init__(error, detail, error.action, {**error.fields, field: done})
+        error._reword(detail, fields={**error.fields, field: done})

@@ -12,7 +12,6 @@ import msgspec
 from simpul.api_types import Rerun, RerunRequest
 from simpul.common.moment import moment
 from simpul.common.require_list import require_list
-from simpul.error import SimpulError
 from simpul.errors import NotFound
 from simpul.queue.hints import Hints
 from simpul.queue.message import Source
@@ -108,6 +107,6 @@ def _send(request: RerunRequest) -> Flow[Rerun]:
     try:
         reply = yield call(request)
     except NotFound as error:
-        SimpulError.__init__(error, "A rerun needs release 0.12.0 on all nodes.", "Upgrade them.", error.fields)
+        error._reword("A rerun needs release 0.12.0 on all nodes.", "Upgrade them.")
         raise
     return msgspec.json.decode(reply.body, type=Rerun)

@@ -8,7 +8,6 @@ from typing import Any, Literal, cast
 import msgspec
 
 from simpul.api_types import SearchPage, SearchRequest
-from simpul.error import SimpulError
 from simpul.errors import FieldUnknown
 from simpul.queue.hints import Hints
 from simpul.queue.message import Source
@@ -60,6 +59,6 @@ def _send(request: SearchRequest) -> Flow[SearchPage]:
     try:
         reply = yield call(request)
     except FieldUnknown as error:
-        SimpulError.__init__(error, "A search by key needs release 0.13.0 on all nodes.", "Upgrade them.", error.fields)
+        error._reword("A search by key needs release 0.13.0 on all nodes.", "Upgrade them.")
         raise
     return msgspec.json.decode(reply.body, type=SearchPage)

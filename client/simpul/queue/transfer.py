@@ -453,7 +453,7 @@ def _configure(place: _QueueName, settings: dict[str, Any]) -> Flow[None]:
 
 
 def _at_line(number: int, error: SimpulError) -> SimpulError:
-    SimpulError.__init__(error, f"line {number}: {_POSITION.sub('', error.detail)}", error.action, error.fields)
+    error._reword(f"line {number}: {_POSITION.sub('', error.detail)}")
     return error
 
 
@@ -510,7 +510,8 @@ def importing(topic: Source, file: IO[bytes], progress: Progress | None) -> Flow
         raise ValueError(f"{error}. {(yield from run.abort())}") from None
     except SimpulError as error:
         if is_file_error(error):  # the advice of the node is about one request, not about the file
-            SimpulError.__init__(error, error.detail, (yield from run.abort()), error.fields)
+            advice = yield from run.abort()
+            error._reword(error.detail, advice)
         raise
     if run.summary.unreserved:
         _log.warning(

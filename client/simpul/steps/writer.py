@@ -217,7 +217,7 @@ class StepWriter:
                     raise self._run.reject(f"{problem}: {error if has_useful_action else error.detail}") from error
                 if feature and isinstance(error, (NotFound, ScriptAbsent)):
                     detail = f"job.{feature}() needs release 0.7.0 on all nodes."
-                    SimpulError.__init__(error, detail, "Upgrade them, and activate their scripts.", error.fields)
+                    error._reword(detail, "Upgrade them, and activate their scripts.")
                 needs_upgrade = isinstance(error, ScriptAbsent) and (feature or request.path == SuspendRequest.path)
                 if error.retry == "no" or needs_upgrade or steady_s() >= ends_at or self._run.is_stopping:
                     self._run.on_store_error(error)

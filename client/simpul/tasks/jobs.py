@@ -140,7 +140,7 @@ def _finding_job(source: Source, job_id: str, find: Flow[bytes]) -> Flow[bytes]:
         action = "A job is known after its end only for as long as `keep` of its task or its topic says."
         if elsewhere := elsewhere_of(error):
             action += f" {elsewhere.detail}"
-        SimpulError.__init__(error, f"{source.name} has no job {job_id}.", action, error.fields)
+        error._reword(f"{source.name} has no job {job_id}.", action)
         raise
 
 
@@ -226,7 +226,7 @@ def signal(
     except (FieldUnknown, ScriptAbsent) as error:
         if numbered:
             detail = "Job.send() and numbered signals need release 0.11.0 on all nodes."
-            SimpulError.__init__(error, detail, "Upgrade them, and activate their scripts.", error.fields)
+            error._reword(detail, "Upgrade them, and activate their scripts.")
         raise
     response = msgspec.json.decode(reply.body, type=api_types.Signalled)
     (hints or Hints("signal", source)).elsewhere(response.elsewhere)

@@ -68,7 +68,7 @@ class StreamReader:
             reply = yield call(request, CONSUME_WAIT_S_MAX)
         except (NotFound, ScriptAbsent) as error:
             detail = "Job.stream() needs release 0.14.0 on all nodes."
-            SimpulError.__init__(error, detail, "Upgrade them, and activate their scripts.", error.fields)
+            error._reword(detail, "Upgrade them, and activate their scripts.")
             raise
         page = msgspec.json.decode(reply.body, type=StreamPage)
         self._next_poll_at = 0.0 if page.more else steady_s() + POLL_INTERVAL_S

@@ -128,10 +128,9 @@ class Namespace:
         try:
             yield
         except SimpulError as error:
-            # This changes the same error object, so that its code and status stay.
             fields = msgspec.json.decode(self._clean(msgspec.json.encode(error.fields)))
             detail, action = (text.replace(self._prefix, "") for text in (error.detail, error.action))
-            SimpulError.__init__(error, detail, action, fields)
+            error._reword(detail, action, fields)
             raise
         finally:
             with suppress(ValueError):  # an abandoned coroutine is closed in another context

@@ -44,7 +44,7 @@ def _state_effect(error: SimpulError, effect: str) -> None:
     action = without_no_effect_claim(error.action)
     corrected = {"detail": detail, "action": action, "retry": error.retry}
     fields = {name: corrected.get(name, value) for name, value in error.fields.items()}
-    SimpulError.__init__(error, detail, action, fields)
+    error._reword(detail, action, fields)
 
 
 def _leaves_outcome_open(error: SimpulError) -> bool:
