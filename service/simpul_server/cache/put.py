@@ -28,7 +28,6 @@ from simpul_server.error_registry import (
 )
 from simpul_server.keys import Place
 from simpul_server.store.connection.congestion import Rank
-from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
@@ -121,7 +120,7 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
         given["stale_ms"] = request.stale_ms or 0
         given["fill_token"] = request.fill_token or b""
         given["keep_ttl"] = int(request.keep_ttl is True)
-        given["guarded"] = int(is_guarded and caches.scripts.supports(capabilities.GUARDED_PUTS))
+        given["guarded"] = int(is_guarded)
         given["name"] = key if request.tags else b""
         given["keys"] = tag_keys(partition, request.tags)
         if request.tags:

@@ -15,7 +15,6 @@ from simpul_server.error_registry import FieldInvalid, RequestIdReused, StoreNea
 from simpul_server.keys import Place
 from simpul_server.limits import LEASE_MS_SHORT, PER_MS_MAX, RATE_MAX
 from simpul_server.store.connection.congestion import Rank
-from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 
 RATE_LIMIT = Script("cache.rate_limit", rank=Rank.BEGINNING)
@@ -105,7 +104,7 @@ async def rate_limit(caches: CacheContext, request: RateLimitRequest) -> RateVer
         cost=request.cost,
         is_short_of_memory=1 if memory_refusal else b"",
         reserve_within_ms=request.reserve_within_ms or b"",
-        with_time=1 if caches.scripts.supports(capabilities.ADMISSION_TIMES) else b"",
+        with_time=1,
     )
     if reply.code == "request_id_reused":
         raise RequestIdReused(request_id=request.request_id)

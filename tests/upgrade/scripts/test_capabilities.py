@@ -11,6 +11,7 @@ from tests.harness.nodes.releases import COMMITS, LATEST, Release
 from tests.harness.suite.release_tier import cases
 
 CAPABILITIES = {name: value for name, value in vars(capabilities).items() if isinstance(value, capabilities.Capability)}
+CAPABILITIES |= {f"{listed.script} {listed.argument}": listed for listed in capabilities.DISPENSABLE_ARGUMENTS}
 _PRINT_ARGUMENTS = """
 import json
 from PACKAGE import __version__

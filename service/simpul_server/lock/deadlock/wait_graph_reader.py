@@ -10,7 +10,6 @@ from simpul_server.lock.deadlock.graph import Hold, Wait, WaitQueue
 from simpul_server.lock.deadlock.wait_reports import ReportedWait
 from simpul_server.lock.lock_keys import LockKeys
 from simpul_server.runtime.time_slices import TimeSlice
-from simpul_server.store.scripts.capabilities import WAIT_QUEUE_HEADS
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
@@ -104,9 +103,8 @@ class WaitGraphReader:
         after = "" if head is HOLDERS_ONLY else "0"
         page_size = head.length if head else 0
         while True:
-            waiters_max = page_size if page_size and self._scripts.supports(WAIT_QUEUE_HEADS) else 0
             reply: Reply = await self._scripts.call(
-                BLOCKERS, place, cursor=cursor, after=after or _BEHIND_ALL, waiters_max=waiters_max
+                BLOCKERS, place, cursor=cursor, after=after or _BEHIND_ALL, waiters_max=page_size
             )
             cursor, after, self.now_ms = reply.cursor, reply.after, reply.now_ms
             holds += (

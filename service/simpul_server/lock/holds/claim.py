@@ -23,7 +23,6 @@ from simpul_server.lock.waiting.queued_request import QueuedRequest
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.congestion import Rank
-from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 
 ACQUIRE = Script("lock.acquire", rank=Rank.BEGINNING)
@@ -161,8 +160,7 @@ class Claim:
     async def _call(self, script: Script, locks: Group, **more: Any) -> LeaseResult:
         """Call a script that grants. Raises NoDelegation, LeaseNotCovered, OutcomeUnknown, or store errors."""
         context = self._context
-        may_evict = context.scripts.may_evict(locks[0].partition)
-        if may_evict and context.scripts.supports(capabilities.LOCK_EVICTION_GUARD, script):
+        if context.scripts.may_evict(locks[0].partition):
             more["guard"] = 1
         result = await call_and_record_leases(
             context,

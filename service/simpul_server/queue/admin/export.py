@@ -26,7 +26,6 @@ from simpul_server.queue.steps.journal import Journal, decode_for_export
 from simpul_server.queue.steps.outcomes import is_child_id
 from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import Rank
-from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record
 
@@ -176,7 +175,7 @@ async def _page_at(queues: QueueContext, topic: Topic, cursor: _Cursor) -> Expor
         if cursor.urgent_member is not None:
             part, member = "urgent", cursor.urgent_member
         place = str(int(cursor.place)) if part == "ready" else repr(cursor.place)
-        only_cleanups = 1 if is_second_read and queues.scripts.supports(capabilities.CLEANUP_EXPORT) else b""
+        only_cleanups = 1 if is_second_read else b""
         page = await queues.scripts.call(
             EXPORT, topic, part=part, member=member, place=place, only_cleanups=only_cleanups
         )

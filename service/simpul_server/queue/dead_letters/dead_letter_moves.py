@@ -36,7 +36,6 @@ from simpul_server.queue.publishing.outgoing import DEAD_LETTER_CAUSE_HEADERS, H
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.multi_call_requests import Changes, promises_no_change
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -269,14 +268,13 @@ class DeadLetterMoves:
 
     async def _end_claim(self, source: Topic, claim: Claim, letters: list[Letter], *, has_moved: bool) -> None:
         ids = [letter.id for letter in letters]
-        is_restarted = claim.restarts and self._scripts.supports(capabilities.RESTARTED_CLAIMS)
         await self._topics.call(
             END_CLAIM,
             source,
             items=ids,
             claimed_until=claim.until,
             has_moved=1 if has_moved else b"",
-            restarted=1 if is_restarted else b"",
+            restarted=1 if claim.restarts else b"",
         )
 
     async def _store(self, source: Topic, claim: Claim, to: Topic, moves: list[_Move]) -> None:

@@ -168,7 +168,7 @@ async def _ack_and_consume(
     # An outcome without a change is needed only before a wait. It is left out even then if Redis is nearly full,
     # because acknowledgements are never refused for lack of memory.
     if request.request_id and (not request.wait_ms or queues.scripts.is_nearly_full(consume_call.topic.partition)):
-        arguments["keeps_only_changes"] = 1 if queues.scripts.supports(capabilities.ACK_KEEPS_ONLY_CHANGES) else b""
+        arguments["keeps_only_changes"] = 1
     reply, identity = await _acknowledge(queues, request, consume_call.topic, receipts, arguments)
     done = _count_acks(queues, consume_call.topic, _response_for(request, receipts, reply.codes))
     deliveries = requeue_if_response_lost(queues, caller, consume_call.topic, identity, deliveries_of(reply.messages))

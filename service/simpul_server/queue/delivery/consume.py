@@ -29,7 +29,6 @@ from simpul_server.queue.records import message_of
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime import system_calls
 from simpul_server.store.connection.congestion import Rank
-from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record, Reply
 
@@ -211,8 +210,7 @@ def requeue_if_response_lost(
 async def _undeliver(queues: QueueContext, topic: Topic, identity: RequestIdentity, deliveries: list[Delivery]) -> None:
     receipts = receipt_format.parse_all("receipts", [delivery.receipt for delivery in deliveries])
     items = list(chain.from_iterable(receipts))
-    needs_caller = identity.fingerprint and queues.scripts.supports(capabilities.UNDELIVER_BY_CALLER)
-    caller = system_calls.token() if needs_caller else b""
+    caller = system_calls.token() if identity.fingerprint else b""
     undeliver = partial(queues.scripts.call, UNDELIVER, topic, identity, items=items, caller=caller)
     await queues.waiting_consumers.withdrawals.run(topic.partition, b"", undeliver)
 

@@ -6,7 +6,6 @@ from typing import Any
 from simpul_server.api.names import RequestIdentity
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.store.connection.congestion import Rank
-from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
@@ -38,7 +37,7 @@ class FanOut:
             if not topic.subscriptions and "lender" not in arguments:
                 return self._topics.call(PUBLISH, topic, request, **arguments)
             # A retry has subscriptions that were read during this publish. Later ones need not get the messages.
-            is_fresh = attempts > 1 and self._scripts.supports(capabilities.FRESH_SUBSCRIPTIONS)
+            is_fresh = attempts > 1
             keys = self.queue_keys(topic)
             return self._scripts.call(FAN_OUT, topic, request, keys=keys, is_fresh=1 if is_fresh else b"", **arguments)
 

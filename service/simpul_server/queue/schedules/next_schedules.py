@@ -16,7 +16,6 @@ from simpul_server.keys import Partition
 from simpul_server.limits import SCHEDULES_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.schedules.list_schedules import Schedule, listed
-from simpul_server.store.scripts.capabilities import SCHEDULE_TIMES
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record
 
@@ -95,12 +94,8 @@ async def _choose(queues: QueueContext, caller: Caller, limit: int) -> tuple[_By
 
 
 async def _read_times(queues: QueueContext, partitions: Sequence[Partition], limit: int) -> _ByPartition:
-    times_only = int(queues.scripts.supports(SCHEDULE_TIMES))
     replies = await asyncio.gather(
-        *(
-            queues.scripts.call(NEXT_SCHEDULES, partition, limit=limit, times_only=times_only)
-            for partition in partitions
-        )
+        *(queues.scripts.call(NEXT_SCHEDULES, partition, limit=limit, times_only=1) for partition in partitions)
     )
     return {partition: reply.schedules for partition, reply in zip(partitions, replies, strict=True)}
 

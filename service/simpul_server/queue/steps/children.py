@@ -26,7 +26,6 @@ from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.child_batch import BlockedChild, ChildBatch
 from simpul_server.queue.steps.cleanup_deadlocks import check_full_topic, check_ordering_keys
 from simpul_server.queue.steps.journal import Step, decode_journal, encode_children
-from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.outcomes import ChildCount, Children, Digest, StepsBeside, hashes_of, new_stem
 from simpul_server.queue.steps.saga_waits import JobAddress, address_in
 from simpul_server.store.connection.congestion import Rank
@@ -211,6 +210,6 @@ async def _store(
 ) -> tuple[Step, Reply]:
     state, value = encode_children(group, results, beside, is_open=is_open)
     name = encode_name("name", request.name)
-    nested = nested_argument(queues, CHILDREN, request.nested)
+    nested = 1 if request.nested else b""
     reply = await queues.call_on_delivery(CHILDREN, request, name=name, state=state, value=value, nested=nested)
     return decode_journal(reply.entry).steps[0], reply

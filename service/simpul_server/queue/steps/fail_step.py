@@ -16,7 +16,6 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.journal import Step, decode_journal, encode_attempts
-from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.outcomes import AttemptNumber, ErrorType, StepFailure, StepsBeside, hashes_of
 from simpul_server.queue.steps.run_times import RunMs, run_ms_argument
 from simpul_server.queue.streams.emit import store_gap
@@ -95,7 +94,7 @@ async def fail_step(queues: QueueContext, request: FailStepRequest) -> Step:
         name=encode_name("name", request.name),
         value=encode_attempts(request.attempt, failure, hashes_of(beside) if failure.final else ""),
         retry_in_ms=b"" if failure.final else request.retry_in_ms,
-        nested=nested_argument(queues, FAIL_STEP, request.nested),
-        run_ms=run_ms_argument(queues, FAIL_STEP, [request.run_ms]),
+        nested=1 if request.nested else b"",
+        run_ms=run_ms_argument([request.run_ms]),
     )
     return decode_journal(reply.entry).steps[0]

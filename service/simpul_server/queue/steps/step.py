@@ -18,7 +18,6 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.journal import Step, decode_journal
-from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.queue.steps.run_times import RunMs, run_ms_argument
 from simpul_server.queue.steps.steps import EXAMPLE
 from simpul_server.queue.streams.emit import store_gap
@@ -91,8 +90,8 @@ async def step(queues: QueueContext, request: StepRequest) -> StoredStep:
     """
     name, result = _checked("", request)
     following = _pack_following(request.name, request.following) if request.following else b""
-    nested = nested_argument(queues, STEP, request.nested)
-    run_ms = run_ms_argument(queues, STEP, [request.run_ms, *(given.run_ms for given in request.following or ())])
+    nested = 1 if request.nested else b""
+    run_ms = run_ms_argument([request.run_ms, *(given.run_ms for given in request.following or ())])
     if request.stream_gap:
         await store_gap(queues, request)
     try:

@@ -16,7 +16,6 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.journal import SignalNames, Step, decode_journal, encode_signal_names
-from simpul_server.queue.steps.nesting import nested_argument
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
@@ -117,7 +116,7 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
         state=_STATES[request.kind],
         duration_ms=b"" if request.duration_ms is None else request.duration_ms,
         signals=encode_signal_names("signals", request.signals),
-        nested=nested_argument(queues, SUSPEND, request.nested),
+        nested=1 if request.nested else b"",
         others=_pack_others(request),
         prefer=encode_name("prefer", request.prefer) if request.prefer else b"",
         eager_timeouts=1 if request.eager_timeouts else b"",

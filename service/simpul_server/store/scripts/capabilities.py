@@ -4,6 +4,8 @@ During an upgrade, a new node calls the old scripts until the new ones are activ
 passes one of these names to `Scripts.supports` or `Scripts.require`. The scripts of this release have every capability,
 so the other branch of such a check runs only with older scripts.
 
+An argument that a call can do without needs no check: list it in DISPENSABLE_ARGUMENTS.
+
 A new script or argument needs no entry if its call may simply raise ScriptAbsent.
 """
 
@@ -19,15 +21,9 @@ class Capability(NamedTuple):
     argument: str = ""
 
 
-# Two releases have the number 0.1.0. These came with the second one, which has layout 3.
-ACK_KEEPS_ONLY_CHANGES = Capability("0.1.0", "queue.ack_consume", "keeps_only_changes")
-UNDELIVER_BY_CALLER = Capability("0.1.0", "queue.undeliver", "caller")
-
-LOCK_EVICTION_GUARD = Capability("0.2.0", "lock.acquire", "guard")
 PROVEN_HOLDS = Capability("0.2.0", "lock.renew", "proven")
 
 JOBS = Capability("0.3.0", "queue.cancel")
-FRESH_SUBSCRIPTIONS = Capability("0.3.0", "queue.fan_out", "is_fresh")
 
 CACHE_EVICTION = Capability("0.5.0", "cache.evict")
 EVICTABLE_WRITES = Capability("0.5.0", "cache.put_with_options", "evictable")
@@ -54,8 +50,6 @@ RESERVE_INDEX_SWEEP = Capability("0.7.0", "queue.sweep_reserving")
 BLOCKED_CHILD_LOOKUP = Capability("0.8.0", "queue.find_blocked_child")
 KEY_HOLDER_LOOKUP = Capability("0.8.0", "queue.find_key_holder")
 PARENT_LOOKUP = Capability("0.8.0", "queue.find_parent")
-NESTED_STEP_MARK = Capability("0.8.0", "queue.step", "nested")
-RESTARTED_CLAIMS = Capability("0.8.0", "queue.end_claim", "restarted")
 SAGA_MEMBERSHIP = Capability("0.8.0", "queue.publish_children", "in_saga")
 
 CHILD_WAIT_CHECK = Capability("0.9.0", "queue.check_child_wait")
@@ -68,9 +62,6 @@ PREFERRED_WAIT = Capability("0.10.0", "queue.suspend", "prefer")
 COMBINED_PUTS = Capability("0.11.0", "cache.put_combined")
 TIME_BOUND = Capability("0.11.0", "lock.acquire", "latest_ms")
 
-WAIT_QUEUE_HEADS = Capability("0.12.0", "lock.blockers", "waiters_max")
-SCHEDULE_TIMES = Capability("0.12.0", "queue.next_schedules", "times_only")
-STEP_RUN_TIMES = Capability("0.12.0", "queue.step", "run_ms")
 KEY_HOLD = Capability("0.12.0", "queue.find_blocked_job", "frees_slots")
 
 EXPIRED_COUNTS = Capability("0.13.0", "queue.count", "counts_expired")
@@ -79,5 +70,24 @@ RERUN_UNDOES_CHILDREN = Capability("0.13.0", "queue.undo_children")
 PURGE_OF_MOVED_LETTERS = Capability("0.13.0", "queue.undo_children")
 ADMISSION_TIMES = Capability("0.13.0", "cache.rate_limits_with_time")
 
-CLEANUP_EXPORT = Capability("0.14.0", "queue.export", "only_cleanups")
-GUARDED_PUTS = Capability("0.14.0", "cache.put_with_options", "guarded")
+DISPENSABLE_ARGUMENTS = (
+    # Two releases have the number 0.1.0. These came with the second one, which has layout 3.
+    Capability("0.1.0", "queue.ack_consume", "keeps_only_changes"),
+    Capability("0.1.0", "queue.undeliver", "caller"),
+    Capability("0.2.0", "lock.acquire", "guard"),
+    Capability("0.2.0", "lock.wait", "guard"),
+    Capability("0.3.0", "queue.fan_out", "is_fresh"),
+    Capability("0.8.0", "queue.children", "nested"),
+    Capability("0.8.0", "queue.end_claim", "restarted"),
+    Capability("0.8.0", "queue.fail_step", "nested"),
+    Capability("0.8.0", "queue.step", "nested"),
+    Capability("0.8.0", "queue.suspend", "nested"),
+    Capability("0.12.0", "lock.blockers", "waiters_max"),
+    Capability("0.12.0", "queue.fail_step", "run_ms"),
+    Capability("0.12.0", "queue.next_schedules", "times_only"),
+    Capability("0.12.0", "queue.step", "run_ms"),
+    Capability("0.13.0", "cache.rate_limit", "with_time"),
+    Capability("0.14.0", "cache.put_with_options", "guarded"),
+    Capability("0.14.0", "queue.export", "only_cleanups"),
+)
+"""Arguments that a call leaves out, whatever their value, if the active script lacks them."""

@@ -9,7 +9,6 @@ from typing import Any
 import pytest
 
 from simpul_server.queue.admin import export
-from simpul_server.store.scripts import capabilities
 from tests.harness.in_process.direct_node import DirectNode
 from tests.harness.nodes.releases import COMMITS, require_commit
 from tests.harness.support import ROOT
@@ -33,13 +32,10 @@ def released(monkeypatch: pytest.MonkeyPatch) -> ModuleType:
 @pytest.mark.parametrize("has_new_scripts", [False, True])
 @pytest.mark.parametrize("rotation", ["new", "new old", "old new", "new new old", "old new new", "old old new"])
 async def test_export_through_mixed_nodes_ends_and_has_every_message(
-    direct_node: DirectNode, released: ModuleType, monkeypatch: pytest.MonkeyPatch, rotation: str, has_new_scripts: bool
+    direct_node: DirectNode, released: ModuleType, rotation: str, has_new_scripts: bool
 ) -> None:
     if not has_new_scripts:
-        supports = direct_node.scripts.supports
-        monkeypatch.setattr(
-            direct_node.scripts, "supports", lambda wanted: wanted != capabilities.CLEANUP_EXPORT and supports(wanted)
-        )
+        direct_node.hide_arguments("queue.export", "only_cleanups")
     published: set[str] = set()
     messages: list[dict[str, Any]] = [{"data": 0, "priority": 5}] * 250 + [{"data": 0, "key": "zz"}] * 150
     for offset in range(0, len(messages), 100):

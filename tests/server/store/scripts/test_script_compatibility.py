@@ -80,6 +80,11 @@ def test_argument_that_the_script_lacks_is_refused_when_it_is_used(used: object)
         sent(PUT, script("fence outcome hold", "fence value"), value=b"v", ttl_ms=used)
 
 
+def test_argument_that_is_dispensable_only_for_other_scripts_is_refused() -> None:
+    with pytest.raises(Unfit, match=r"^the argument caller$"):
+        sent(script("fence", "fence caller"), script("fence", "fence"), caller=b"c0ffee")
+
+
 def test_a_key_that_this_release_does_not_know_cannot_be_made_up() -> None:
     with pytest.raises(Unfit, match=r"^the key colours$"):
         commands_of(PUT, script("fence outcome colours hold", "fence value ttl_ms"))
