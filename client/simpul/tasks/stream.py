@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Any, Literal, NamedTuple, cast
 
 import msgspec
@@ -11,10 +12,11 @@ from simpul.common.clock import steady_s
 from simpul.common.payload import decode
 from simpul.common.seconds import to_ms
 from simpul.error import JobPending, SimpulError
-from simpul.errors import NotFound, ScriptAbsent
+from simpul.errors import MessageUnknown, NotFound, ScriptAbsent
 from simpul.queue.message import Source
 from simpul.tasks import jobs
-from simpul.transport.call import Flow, call
+from simpul.tasks.worker_check import WorkerCheck
+from simpul.transport.call import Call, Flow, call
 from simpul.transport.flow_driver import Sleep
 
 POLL_INTERVAL_S = 0.1
@@ -40,12 +42,15 @@ class StreamReader:
         self._after = after or None
         self._has_ended = False
         self._next_poll_at = 0.0
+        self._worker_check = WorkerCheck(source, job_id, "stream")
 
     def next_items(self) -> Flow[list[StreamItem]]:
         """Returns no items once the job is done. Raises what `jobs.result` raises for any other end."""
         while True:
-            if self._has_ended and (yield from self._is_done()):
-                return []
+            if self._has_ended:
+                state = yield from self._read_state()
+                if state == "done":  # otherwise a redrive or a rerun has come in between
+                    return []
             page = yield from self._poll()
             self._has_ended = page.end is not None
             if page.items:
@@ -53,19 +58,19 @@ class StreamReader:
                 return [
                     StreamItem(item.id, cast(_Kind, item.kind), item.step, decode(item.value)) for item in page.items
                 ]
+            if not self._after and not self._has_ended:
+                yield from self._check_for_worker()
 
     def _poll(self) -> Flow[StreamPage]:
         if (pause_s := self._next_poll_at - steady_s()) > 0:
             yield Sleep(pause_s)
-        request = ReadStreamRequest(
-            id=self._job_id,
-            topic=self._source.name,
-            subscription=self._source.subscription,
-            after=self._after,
-            wait_ms=to_ms(CONSUME_WAIT_S_MAX),
-        )
+        wait_s = CONSUME_WAIT_S_MAX if self._after else self._worker_check.limit_poll(CONSUME_WAIT_S_MAX)
         try:
-            reply = yield call(request, CONSUME_WAIT_S_MAX)
+            # During an outage, a shortened poll is retried for as long as a full one.
+            reply = yield self._request(wait_s).with_longer_timeout(CONSUME_WAIT_S_MAX - wait_s)
+        except MessageUnknown:
+            yield from self._read_state()  # its error says why a job may be unknown
+            raise
         except (NotFound, ScriptAbsent) as error:
             detail = "Job.stream() needs release 0.14.0 on all nodes."
             error._reword(detail, "Upgrade them, and activate their scripts.")
@@ -74,12 +79,29 @@ class StreamReader:
         self._next_poll_at = 0.0 if page.more else steady_s() + POLL_INTERVAL_S
         return page
 
-    def _is_done(self) -> Flow[bool]:
+    def _request(self, wait_s: float) -> Call:
+        request = ReadStreamRequest(
+            id=self._job_id,
+            topic=self._source.name,
+            subscription=self._source.subscription,
+            after=self._after,
+            wait_ms=to_ms(wait_s),
+        )
+        return call(request, wait_s, with_wait=self._request)
+
+    def _read_state(self) -> Flow[str]:
+        """The state of a job that is pending or done. Raises what `jobs.result` raises for any other."""
         try:
             yield from jobs.result(self._source, self._job_id, 0, None)
-        except JobPending:  # a redrive or a rerun has come in between
-            return False
+        except JobPending as pending:
+            return pending.state
         except SimpulError as error:
             if error.code != "transformer_mismatch":  # values are plain JSON, and the reader needs no result
                 raise
-        return True
+        return "done"
+
+    def _check_for_worker(self) -> Flow[None]:
+        state = "unknown"
+        with suppress(SimpulError):  # the next poll returns the items of a job that has just ended, or a lasting error
+            state = yield from self._read_state()
+        yield from self._worker_check.after_poll(state)

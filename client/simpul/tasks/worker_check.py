@@ -21,7 +21,8 @@ _next_check_at: dict[str, float] = {}
 class WorkerCheck:
     """The checks of one wait for a result. They run between its polls, and their failures never end the wait."""
 
-    def __init__(self, source: Source, job_id: str) -> None:
+    def __init__(self, source: Source, job_id: str, method: str = "result") -> None:
+        self._method = method
         self._source = source
         self._job_id = job_id
         self._due_at = steady_s() + CHECK_AFTER_S
@@ -47,10 +48,11 @@ class WorkerCheck:
         if not has_worker and _next_check_at[topic] < math.inf:
             _next_check_at[topic] = math.inf
             _log.warning(
-                "Job %s is ready, but its topic %s has no worker, so result() keeps waiting. Start one with "
+                "Job %s is ready, but its topic %s has no worker, so %s() keeps waiting. Start one with "
                 "`simpul worker MODULE` or `sp.run_workers()`. This is logged once.",
                 self._job_id,
                 topic,
+                self._method,
             )
 
     def _has_worker(self) -> Flow[bool]:
