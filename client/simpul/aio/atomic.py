@@ -6,7 +6,7 @@ from types import TracebackType
 
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.atomic_group import Group
-from simpul.queue.settling import send, settle
+from simpul.queue.settling import send, settle_explicitly
 
 
 class AsyncAtomic(Group):
@@ -31,4 +31,5 @@ class AsyncAtomic(Group):
             for topic in self._topics.values():
                 await self._client._send_settings(topic)
             with self._client._local_cache.writing(self._written_keys()):
-                self._done((await self._client._run(settle(self._acked, send(call)))).body)
+                reply = await self._client._run(settle_explicitly(self._acked, send(call), is_ack=True))
+                self._done(reply.body)

@@ -27,7 +27,7 @@ from simpul.queue.publishing import Published, publish_all
 from simpul.queue.redrive import Skipped  # noqa: F401 - was here in 0.12.0
 from simpul.queue.rerun import RerunJob  # noqa: F401 - was here in 0.12.0
 from simpul.queue.schedules import Missed, Schedule
-from simpul.queue.settling import send, settle
+from simpul.queue.settling import send, settle_explicitly
 from simpul.queue.topic_admin import (  # noqa: F401 - were here in 0.12.0
     DeadGroups,
     Found,
@@ -63,9 +63,8 @@ class AsyncMessage(Delivered[Data]):
         again.
         """
         try:
-            await self._client._run(
-                settle([self], send(settling.ack(self, None if result is None else encode(result))))
-            )
+            request = settling.ack(self, None if result is None else encode(result))
+            await self._client._run(settle_explicitly([self], send(request), is_ack=True))
         except AlreadyAcked as error:
             if not error.is_repeat:
                 raise
@@ -123,7 +122,7 @@ class AsyncMessage(Delivered[Data]):
         return group
 
     async def _fail(self, failure: Failure) -> None:
-        reply = await self._client._run(settle([self], send(settling.nack(self, failure))))
+        reply = await self._client._run(settle_explicitly([self], send(settling.nack(self, failure)), is_ack=False))
         settling.log_if_dead(self, failure, reply.body)
 
 

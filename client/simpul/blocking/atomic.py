@@ -7,7 +7,7 @@ from types import TracebackType
 
 from simpul.atomic_group import Group
 from simpul.blocking.base_client import BaseClient
-from simpul.queue.settling import send, settle
+from simpul.queue.settling import send, settle_explicitly
 
 
 class Atomic(Group):
@@ -32,4 +32,5 @@ class Atomic(Group):
             for topic in self._topics.values():
                 self._client._send_settings(topic)
             with self._client._local_cache.writing(self._written_keys()):
-                self._done(self._client._run(settle(self._acked, send(call))).body)
+                reply = self._client._run(settle_explicitly(self._acked, send(call), is_ack=True))
+                self._done(reply.body)

@@ -233,12 +233,18 @@ class WorkerStopped(BaseException):
 Interruption = JobCancelled | TimeLimitExceeded | WorkerStopped
 
 
+class StreamOwner(Protocol):
+    def finish_stream(self, *, is_done: bool) -> Flow[None]: ...
+
+
 class Attempt:
     """A delivery to a worker: the state that the worker shares with the function that handles the message."""
 
     progress: bytes | None = None
     """What the function has reported last, as JSON."""
     sent_progress: bytes | None = None
+    stream_owner: Callable[[], StreamOwner | None] = staticmethod(lambda: None)
+    """A weak reference to its run, if the job has emitted."""
     is_extending = False
     awaits_slot = False
     """Whether the function waits for the result of a job that needs a slot of the same pool."""

@@ -64,6 +64,15 @@ def settle(
     return response
 
 
+def settle_explicitly(messages: Sequence[Delivered], requests: Flow[Result], *, is_ack: bool) -> Flow[Result]:
+    """`settle` for a call of the program. That may come from a running job, whose stream also needs the receipt."""
+    for message in messages:
+        attempt = message._attempt()
+        if attempt and (run := attempt.stream_owner()):
+            yield from run.finish_stream(is_done=is_ack)
+    return (yield from settle(messages, requests))
+
+
 def send(request: Call) -> Flow[Reply]:
     return (yield request)
 
@@ -210,7 +219,7 @@ def ack_many(source: Source, messages: Iterable[Settled]) -> Flow[list[Settled]]
     """Returns the messages whose deliveries had ended."""
     late = []
     for batch in _batches(source, messages):
-        response = yield from settle(batch, ack_batch(source, batch))
+        response = yield from settle_explicitly(batch, ack_batch(source, batch), is_ack=True)
         refused = {refusal.receipt for refusal in response.refused if refusal.code != "already_acked"}
         for message in batch:
             message.is_settled = message.receipt not in refused

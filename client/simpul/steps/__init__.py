@@ -6,7 +6,7 @@
     idleness     can anything else still run? `busy_locks` bounds the wait for locks.
     step_order   which stored outcome returns next? For a late worker, `backlog` says which is stored next.
     delivery     is the job suspended, acked or nacked?
-    emitter      what goes to the job's stream? `step_output` says which step a value belongs to.
+    streams/     what goes to the job's stream?
 
 For example, `RunningJob.await_signal` goes through these calls:
 

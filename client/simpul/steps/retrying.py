@@ -25,8 +25,8 @@ from simpul.steps.activities import Activity
 from simpul.steps.delivery import is_lack_of_memory
 from simpul.steps.entries import failure_of_step, is_open, result_of
 from simpul.steps.run import Run
-from simpul.steps.step_output import StepOutput
 from simpul.steps.steps import Steps
+from simpul.steps.streams.step_output import StepOutput
 from simpul.transport.call import Flow
 
 LONG_BACKOFF_S = 1.0

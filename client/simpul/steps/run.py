@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import math
+import os
 import threading
 from types import TracebackType
 from typing import Any
@@ -18,9 +19,10 @@ from simpul.queue.message import Attempt, WorkerStopped
 from simpul.steps.activities import CHILDREN, Activity, RunningSteps, resumed_scope
 from simpul.steps.delivery import DeliveryState
 from simpul.steps.effects import Waiters
-from simpul.steps.emitter import Emitter
 from simpul.steps.pitfalls import Pitfalls
 from simpul.steps.run_states import Misfit, Phase, RunEnded, Status, Suspended, after, retrieve_unwinding
+from simpul.steps.streams.emitter import Emitter
+from simpul.steps.streams.sender import StreamSender
 from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow, run_flow_async
@@ -60,6 +62,7 @@ class Run:
         self.patience_s = patience_s(visibility_s)
         self.pitfalls = Pitfalls(attempt)
         self.lock_calls = LockCalls()
+        self.pid = os.getpid()
         self._loop = asyncio._get_running_loop()
         self._began_at = steady_s()
         self._lock = threading.Lock()
@@ -166,8 +169,11 @@ class Run:
     # -- the stream
 
     def open_stream(self) -> Emitter:
-        """`setdefault` gives racing threads the same emitter."""
-        return self.emitter or vars(self).setdefault("emitter", Emitter(self.attempt, self.client, self._loop))
+        with self._lock:
+            if self.emitter is None:
+                self.emitter = Emitter(self.attempt, StreamSender(self.attempt, self.client, self._loop))
+                self.attempt.stream_owner = ref(self)
+            return self.emitter
 
     def void_output(self, step: Activity) -> None:
         """The step has failed for good. A cancelled job keeps what it has emitted so far."""
@@ -179,7 +185,14 @@ class Run:
         if self.emitter is None:
             return True
         left_s, margin_s = self._time_left()
-        return (yield from self.emitter.flush(min(self.brief_wait_s, left_s - margin_s / 2)))
+        timeout_s = min(self.brief_wait_s, left_s - margin_s / 2)
+        return (yield from self.emitter.sender.flush(timeout_s))
+
+    def finish_stream(self, *, is_done: bool) -> Flow[None]:
+        """Stores the last items before the delivery ends, with an ack if `is_done`."""
+        if self.emitter is not None and self.delivery.status is not Status.SUSPENDED:
+            self.emitter.on_outcome(is_done=is_done)
+            yield from self.flush_stream()
 
     # -- waiting for the running steps
 
@@ -257,10 +270,7 @@ class Run:
         if self._is_out_of_time:
             self.steps.interrupt()
         yield from self.delivery.until_decided()
-        if self.emitter is not None and self.delivery.status is not Status.SUSPENDED:
-            if error is None or isinstance(error, AlreadyDone):
-                self.emitter.complete()
-            yield from self.flush_stream()
+        yield from self.finish_stream(is_done=error is None or isinstance(error, AlreadyDone))
 
     def _finish_ending(self, error: BaseException | None) -> None:
         self.pitfalls.on_end(error)
@@ -271,7 +281,7 @@ class Run:
         else:
             self.delivery.store_error = None  # it refers to the function's frames, which refer to this run
             if self.emitter is not None:
-                self.emitter.end()
+                self.emitter.sender.close()
         self.delivery.override_outcome(error)
 
     def __enter__(self) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import inspect
+import os
 import threading
 from collections.abc import Awaitable, Callable, Iterable
 from functools import cached_property
@@ -27,10 +28,10 @@ from simpul.steps.late_signals import LateSignalCheck
 from simpul.steps.names import name_of_wait, signal_names
 from simpul.steps.retrying import RetryPolicy, StepCall, run_with_retries
 from simpul.steps.run import Run
-from simpul.steps.run_states import Misfit, RunEnded
+from simpul.steps.run_states import Misfit, Phase, RunEnded
 from simpul.steps.step_order import current
-from simpul.steps.step_output import StepOutput, current_output
 from simpul.steps.steps import Steps
+from simpul.steps.streams.step_output import StepOutput, current_output
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.runtime_client import is_async_client
 from simpul.transport.call import Flow
@@ -132,8 +133,10 @@ class RunningJob:
         """
         self._refuse_in_bulk_call()
         self.check()
-        output = current_output.get()
-        self._run.open_stream().emit(output if output and output.run is self._run else None, value)
+        if self._run.pid != os.getpid():  # two senders would use the same batch numbers
+            self._attempt.warn_once("emits values in a forked process, which are dropped. Emit in the job's process.")
+        elif self._run.phase is not Phase.ENDED:
+            self._run.open_stream().emit(self._current_output(), value)
 
     def step(
         self, name: str, function: Callable[Arguments, Result], /, *args: Arguments.args, **kwargs: Arguments.kwargs
@@ -299,6 +302,18 @@ class RunningJob:
             signal = await self._pause_async(step, WAIT_FOR_ANY, timeout, signals)
             if self._steps.take(name, signal):
                 return signal.data
+
+    def _current_output(self) -> StepOutput | None:
+        """None outside of this job's steps."""
+        output = current_output.get()
+        if output is not None and output.run is self._run:
+            return output
+        if self._run.steps and current.get(None) is not self:
+            self._attempt.warn_once(
+                "emits from a thread without the job's context while a step runs. Such values belong to no step, so a "
+                "retry of the step does not clear them. Use asyncio.to_thread or contextvars.copy_context().run."
+            )
+        return None
 
     def _on_returned(self) -> LateSignalCheck | None:
         return self._steps.on_job_returned() if "_steps" in vars(self) else None

@@ -12,7 +12,7 @@ from simpul.api_types import DELAY_S_MAX, Step
 from simpul.common.clock import steady_s
 from simpul.common.frozen_errors import PassingFrozenErrors
 from simpul.common.seconds import to_ms
-from simpul.queue.failure import stored_failure_in
+from simpul.queue.failure import Reject, stored_failure_in
 from simpul.steps.activities import Activity, enclosing_steps
 from simpul.steps.backlog import Backlog
 from simpul.steps.busy_locks import BusyLocks
@@ -171,6 +171,10 @@ class Steps:
         """
         try:
             stored = yield from self.journal.store(step, stored_form(function, result))
+        except Reject:
+            self.run.void_output(step)
+            raise
+        else:
             self.journal_size.on_stored(stored)
             return (yield from self._first_outcome(step, lambda: result_of(stored, function, result)))
         finally:

@@ -1,12 +1,29 @@
 """What `emit` sends, and what `Job.stream` yields."""
 
 import asyncio
-from contextlib import suppress
-from contextvars import copy_context
+import multiprocessing
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager, nullcontext, suppress
+from contextvars import Context, copy_context
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, Job, JobCancelled, JobFailed, MessageNotKept, Reject, StepFailed, current_job
+from opentelemetry.sdk.trace import TracerProvider
+from opentelemetry.sdk.trace.export import SimpleSpanProcessor
+from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
+from simpul import (
+    AsyncSimpul,
+    Job,
+    JobCancelled,
+    JobFailed,
+    MessageNotKept,
+    Reject,
+    Retry,
+    RunningJob,
+    StepFailed,
+    current_job,
+)
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
@@ -243,3 +260,136 @@ def test_job_that_never_emits_starts_no_sender(sp: SimpulFixture) -> None:
     job = quiet.enqueue()
     sp.drain()
     assert (job.result(), items_of(job)) == (True, [])
+
+
+def test_step_whose_result_cannot_be_stored_is_voided(sp: SimpulFixture) -> None:
+    def answer() -> object:
+        say("x")
+        return object()
+
+    @sp.task("t", keep=60)
+    def talk() -> None:
+        with suppress(Reject):
+            current_job().step("s", answer)
+
+    job = talk.enqueue()
+    sp.drain()
+    assert items_of(job) == [begin("s"), value("s", "x"), begin("s")]
+
+
+@pytest.mark.parametrize("ending", ["ack", "ack_many", "atomic", "bury"])
+def test_function_that_settles_its_own_message_keeps_all_values(
+    sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch, ending: str
+) -> None:
+    @sp.task("t", keep=60)
+    def talk() -> None:
+        message: Any = current_job().message
+        current_job().step("s", say, "a")
+        say("b")
+        if ending == "atomic":
+            with sp.atomic() as group:
+                group.ack(message)
+        elif ending == "ack_many":
+            sp.topic("t").ack_many([message])
+        else:
+            getattr(message, ending)("over")
+
+    monkeypatch.setattr("simpul.steps.streams.sender.INTERVAL_S", 3600)
+    job, items = talk.enqueue(), list[Item]()
+    sp.drain()
+    with pytest.raises(JobFailed) if ending == "bury" else nullcontext():
+        items.extend(item[1:] for item in job.stream())
+    assert texts_of(items) == {"s": "a", None: "b"}
+
+
+async def test_task_that_still_emits_when_the_job_returns_causes_no_gap(sp: SimpulFixture, asp: AsyncSimpul) -> None:
+    tickers = []
+
+    async def tick() -> None:
+        for _ in range(1000):
+            say(".")
+            await asyncio.sleep(0)
+
+    @asp.task("t", keep=60)
+    async def talk() -> None:
+        await current_job().astep("s", asyncio.to_thread, say, "a")
+        tickers.append(asyncio.create_task(tick()))
+
+    job = await talk.enqueue()
+    await sp.adrain()
+    await tickers[0]
+    assert texts_of([item[1:] async for item in job.stream()]).get("s") == "a"
+
+
+def test_output_is_cleared_if_a_hook_fails_the_attempt_and_the_next_emits_nothing(sp: SimpulFixture) -> None:
+    @sp.around_job
+    @contextmanager
+    def commit(job: RunningJob) -> Iterator[None]:
+        yield
+        if job.attempt == 1:
+            raise Retry(0)
+
+    @sp.task("t", keep=60)
+    def talk() -> None:
+        if current_job().attempt == 1:
+            say("rolled back")
+
+    job = talk.enqueue()
+    sp.drain()
+    assert texts_of(items_of(job)) == {}
+
+
+@pytest.mark.parametrize("has_context", [False, True])
+def test_thread_that_emits_without_the_context_of_its_step_gets_a_warning(
+    sp: SimpulFixture, caplog: pytest.LogCaptureFixture, has_context: bool
+) -> None:
+    def answer() -> None:
+        context = copy_context() if has_context else Context()
+        with ThreadPoolExecutor() as pool:
+            pool.submit(context.run, current_job().emit, "a").result()
+
+    job = sp.task("t", keep=60, name="talk")(lambda: current_job().step("s", answer)).enqueue()
+    sp.drain()
+    assert texts_of(items_of(job)) == {"s" if has_context else None: "a"}
+    assert len(warnings_of(job, caplog)) == (0 if has_context else 1)
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore:.*use of fork.*:DeprecationWarning")
+def test_forked_process_cannot_displace_the_values_of_its_job(sp: SimpulFixture) -> None:
+    def in_fork() -> None:
+        say("fork")
+        sp._run(current_job()._run.flush_stream())
+
+    @sp.task("t", keep=60)
+    def talk() -> int | None:
+        process = multiprocessing.get_context("fork").Process(target=in_fork)
+        process.start()
+        process.join()
+        say("job")
+        return process.exitcode
+
+    job = talk.enqueue()
+    sp.drain()
+    assert (job.result(), texts_of(items_of(job))) == (0, {None: "job"})
+
+
+async def test_requests_of_emit_belong_to_the_trace_of_their_job(
+    sp: SimpulFixture, asp: AsyncSimpul, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    provider, exporter = TracerProvider(), InMemorySpanExporter()
+    provider.add_span_processor(SimpleSpanProcessor(exporter))
+    monkeypatch.setattr("simpul.transport.tracing.is_on", lambda: True)
+    monkeypatch.setattr("simpul.transport.tracing._tracer", lambda: provider.get_tracer("test"))
+
+    @asp.task("async", keep=60)
+    async def talk() -> None:
+        say("a")
+
+    await talk.enqueue()
+    sp.task("blocking", keep=60)(say).enqueue("a")
+    await sp.adrain()
+    spans = exporter.get_finished_spans()
+    of_jobs = {span.context.trace_id for span in spans if span.name.startswith("process ")}
+    assert len(of_jobs) == 2
+    assert {span.context.trace_id for span in spans if span.name == "POST /queue/emit"} == of_jobs

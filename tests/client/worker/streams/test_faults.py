@@ -133,7 +133,7 @@ async def test_first_value_goes_at_once_and_later_ones_share_a_request(
             await say(number)
             await asp.get("a round trip, in which a request could be sent")
 
-    monkeypatch.setattr("simpul.steps.emitter.INTERVAL_S", 3600)
+    monkeypatch.setattr("simpul.steps.streams.sender.INTERVAL_S", 3600)
     gate.is_open.set()
     await run_job(gate, asp, name(), talk)
     assert [(len(request["items"]), request.get("more")) for request in gate.emits()] == [(2, True), (19, None)]
