@@ -59,10 +59,10 @@ def python_path(sources: Path) -> str:
     return os.pathsep.join((str(sources / "service"), str(ROOT)))
 
 
-_PORTS = range(10_000, 20_000)
+_PORTS = range(10_100, 20_000)
 """Each with the port that a node listens on for others beside it. All are below those that the kernel gives to outgoing
 connections: one of those may be taken between the probe and the start of its server, and again while the server is
-restarted."""
+restarted. All are above 10080, to which browsers refuse to connect."""
 _claims: deque[socket.socket] = deque(maxlen=50)
 _given: set[int] = set()
 """Ports that were drawn here: their servers may not have started yet, or may be about to start again."""
