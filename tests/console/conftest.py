@@ -1,32 +1,21 @@
 """A browser, and a node whose console it shows."""
 
 import re
-import shutil
 from collections.abc import Iterator
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, Page, expect, sync_playwright
+from playwright.sync_api import Browser, Page
 
 from tests.console.helpers import WINDOW, add_dead_letters, lock_waiter
+from tests.harness.clients.browser import TIMEOUT_MS, chromium
 from tests.harness.support import ROOT, NodeProcess, redis_server, shared_cluster
-
-TIMEOUT_MS = 60_000
-BROWSERS = ("chromium-headless-shell", "chromium", "google-chrome")
-"""The first is Chromium without its user interface, and needs about half the CPU time."""
-CHROMIUM_FLAGS = ["--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync"]
 
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    program = next(filter(None, map(shutil.which, BROWSERS)), None)
-    if program is None:
-        pytest.skip("no chromium on this machine (Debian: apt-get install chromium-headless-shell)")
-    expect.set_options(timeout=TIMEOUT_MS)
-    with sync_playwright() as playwright:
-        running = playwright.chromium.launch(executable_path=program, args=CHROMIUM_FLAGS)
+    with chromium() as running:
         yield running
-        running.close()
 
 
 @pytest.fixture(scope="module")
