@@ -73,6 +73,8 @@ OTHER_WORDS = {
     "simpul_server",  # the server's package
     # names in Alembic and in the example application
     *("target_metadata", "DATABASE_URL"),
+    # names in the example agent
+    *("current_user", "assistant_web", "OPENAI_API_KEY"),
     # the environment of a command under `simpul lock`
     *("SIMPUL_LOCK_TOKEN", "SIMPUL_LOCK_OWNER", "LC_ALL", "LC_CTYPE"),
     # the module of the example for SIMPUL_MIDDLEWARE

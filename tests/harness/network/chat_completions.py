@@ -50,8 +50,16 @@ def completion(content: str | None = None, tool_calls: Iterable[dict[str, Any]] 
     )
 
 
-def stream(request: Request, tokens: Iterable[str] = (), tool_calls: Iterable[dict[str, Any]] = ()) -> bytes:
-    """The response to `stream=True`. It sends each token at once, so a generator can pause between tokens."""
+def stream(
+    request: Request,
+    tokens: Iterable[str] = (),
+    tool_calls: Iterable[dict[str, Any]] = (),
+    finish_reason: str | None = "stop",
+) -> bytes:
+    """The response to `stream=True`. It sends each token at once, so a generator can pause between tokens.
+
+    `finish_reason` applies to a response without tool calls.
+    """
 
     def send_delta(delta: dict[str, Any], finish_reason: str | None = None) -> None:
         choices = [{"index": 0, "delta": delta, "finish_reason": finish_reason}]
@@ -68,13 +76,17 @@ def stream(request: Request, tokens: Iterable[str] = (), tool_calls: Iterable[di
         send_delta({"content": token})
     if calls:
         send_delta({"tool_calls": calls})
-    send_delta({}, "tool_calls" if calls else "stop")
+    send_delta({}, "tool_calls" if calls else finish_reason)
     return _event("[DONE]") + _http_chunk(b"")
 
 
-def rate_limited(retry_after_s: int) -> bytes:
+def rate_limited(retry_after: int | str) -> bytes:
     error = {"message": "Too many requests", "type": "rate_limit_error", "code": "rate_limit_exceeded"}
-    return json_response({"error": error}, _JSON, f"Retry-After: {retry_after_s}", status=429)
+    return json_response({"error": error}, _JSON, f"Retry-After: {retry_after}", status=429)
+
+
+def bad_request(message: str) -> bytes:
+    return json_response({"error": {"message": message, "type": "invalid_request_error"}}, _JSON, status=400)
 
 
 def _event(data: str) -> bytes:
