@@ -70,13 +70,14 @@ def _in_result(program: Program) -> Iterator[Operation]:
 class _Model(Rules):
     def steps_run_once(self) -> Iterator[str]:
         """Until a flush or a restart, all executions of a step but one have failed, or a fault interrupted them."""
-        excused = self._of_imported_batches()
+        of_batches = self._steps_of_batches()
         executions = defaultdict(list)
         for run in self._runs:
             # A restarted job has new children and cleanups, with the same steps.
             owner = run.journal if run.begin.job.startswith(("child", "cleanup")) else run.life
             for step in run.find("step"):
-                if step.name not in excused and not self._may_repeat(run, step):
+                is_of_imported_batch = step.name in of_batches and self._follows_fault(step, "export_import")
+                if not is_of_imported_batch and not self._may_repeat(run, step):
                     executions[step.name, owner].append(run.label)
         for (name, _), labels in executions.items():
             if len(labels) > 1:
@@ -96,10 +97,10 @@ class _Model(Rules):
         groups = [group for group in self._operations.values() if group.get("how") == "task_group"]
         return any(operation["name"] == name for operation in walk(groups))
 
-    def _of_imported_batches(self) -> set[str]:
+    def _steps_of_batches(self) -> set[str]:
         """The steps of members and of `then`. An import ends their batch, so a repeat creates another."""
         children = [child for operation in self._operations.values() for child in batch_of(operation)]
-        return {child["program"][0]["name"] for child in children} if self._faults("export_import") else set()
+        return {child["program"][0]["name"] for child in children}
 
     def runs_outlast_their_steps(self) -> Iterator[str]:
         for run in self._runs:
@@ -165,8 +166,6 @@ class _Model(Rules):
         return values | {"timeout"} if "ms" in operation and (not stored or may_be_late) else values
 
     def batches_end_in_order(self) -> Iterator[str]:
-        if self._faults("export_import"):
-            return
         for *members, then in filter(None, map(batch_of, self._operations.values())):
             for run, member in itertools.product(self._runs_of(then["name"]), members):
                 ends = [
@@ -175,7 +174,8 @@ class _Model(Rules):
                     for end in other.find("settled", "returned") + other.find("step_end", outcome="reject")
                     if other.epoch == run.epoch and vars(end).get("how") in (None, "bury")
                 ]
-                if not run.is_lost and not any(end.index < run.begin.index for end in ends):
+                is_excused = run.is_lost or self._follows_fault(run.begin, "export_import")
+                if not is_excused and not any(end.index < run.begin.index for end in ends):
                     yield f"{run.label} began before {member['name']} had ended"
 
     def jobs_are_not_lost(self) -> Iterator[str]:
@@ -198,7 +198,7 @@ class _Model(Rules):
             if end.state == "cancelled":
                 if not self._faults("cancel", id=end.id):
                     yield f"{end.job} is cancelled, but nobody has cancelled it"
-            elif end.result is not None or not self._faults("full"):  # a nearly full Redis drops results
+            elif end.result is not None or not self._follows_fault(end, "full"):  # a nearly full Redis drops results
                 yield from self._check_result(end.job, end.result, self._history.life(end, end.id))
 
     def children_return_their_results(self) -> Iterator[str]:

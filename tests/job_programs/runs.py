@@ -90,6 +90,10 @@ class Rules:
     def _faults(self, name: str, **fields: object) -> list[Event]:
         return self._history.find("fault", name=name, **fields)
 
+    def _follows_fault(self, event: Event, name: str) -> bool:
+        """A fault is recorded before it strikes, so it explains no earlier event."""
+        return any(fault.index < event.index for fault in self._faults(name))
+
     def _is_hit(self, run: Run) -> bool:
         """Whether a fault may have interrupted its steps."""
         if run.is_lost or run.is_out_of_time or run.find("lock_lost", "abandoned") or self._is_requeued_by_stop(run):
@@ -100,7 +104,9 @@ class Rules:
     def _is_requeued_by_stop(self, run: Run) -> bool:
         """Its threads may continue until their process exits, but not until the job's next run."""
         stops = self._faults("stop_timeout", worker=run.begin.worker) + self._faults("stop", worker=run.begin.worker)
-        return self._scenario.has_fault("stop_timeout") and bool(stops and run.find("settled", how="postpone"))
+        requeues = run.find("settled", how="postpone")
+        follows_stop = any(stop.index < requeue.index for stop in stops for requeue in requeues)
+        return self._scenario.has_fault("stop_timeout") and follows_stop
 
     def _causes_of_cancel(self, job_id: str) -> list[Event]:
         """A child is also cancelled with its parent, and when that is restarted, is deleted, or dies in a saga."""

@@ -156,8 +156,8 @@ class SagaRules(Rules):
         # Before an import, the parent's topic is deleted, which may cancel its children on the second topic.
         causes = self._faults("cancel", id=child_id) + self._faults("export_import")
         parent_id = job_id_of(event.receipt)
-        causes += [death for death in self._deaths_in_saga(parent_id) if death.index < event.index]
-        return reason == "cancelled" and bool(causes)
+        causes += self._deaths_in_saga(parent_id)
+        return reason == "cancelled" and any(cause.index < event.index for cause in causes)
 
     def redrives_skip_for_a_reason(self) -> Iterator[str]:
         for skipped in self._history.find("skipped"):
