@@ -10,11 +10,12 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import NamedTuple
 
+from tests.chaos.replication import wait_until_replicated
 from tests.chaos.second_faults import network
 from tests.chaos.second_faults.deployment import NODES, Deployment
 from tests.chaos.second_faults.scenarios import Scenario, scenario_of
 from tests.chaos.second_faults.steps import STAGE_S_MAX, Step
-from tests.chaos.second_faults.verdict import Verdict, judge
+from tests.chaos.second_faults.verdict import judge
 from tests.chaos.second_faults.workload import Workload
 from tests.harness.clients.traffic import consume_all
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT, wait_until
@@ -62,6 +63,9 @@ def _run_steps(steps: Iterable[Step], site: Deployment) -> None:
 def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Result:
     try:
         workload.wait_for_progress("traffic")
+        before_fault, may_be_lost = workload.completed_calls(), set[str]()
+        if scenario.known_loss:
+            wait_until_replicated(site.servers["primary"].info, scenario.setup.replicas)
         workload.http_errors.clear()
         _run_steps(scenario.steps, site)
         ended_s = time.monotonic()
@@ -72,17 +76,20 @@ def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Resul
         site.repair()
         wait_until(lambda: _has_settled(site), "all nodes to use one primary", STAGE_S_MAX)
         workload.wait_for_progress("service after the repair")
+        if scenario.known_loss:
+            may_be_lost = workload.completed_calls() - before_fault
+            workload.wait_for_progress("calls that the loss cannot undo")
     finally:
         workload.stop()
 
     node = site.nodes["follower1"]
     publishes = judge(workload.publishes, consume_all(node, "numbers"))
-    puts = judge(workload.puts.outcomes, workload.stored_puts(has_lost_data=bool(scenario.known_loss)))
+    puts = judge(workload.puts.outcomes, workload.stored_puts(may_be_lost))
     violations = [
-        *_violations(scenario, "publishes", publishes),
-        *_violations(scenario, "increments", judge(workload.increments, workload.counted())),
-        *_violations(scenario, "puts", puts),
-        *_violations(scenario, "jobs", judge(workload.jobs, workload.finished_jobs())),
+        *publishes.violations("publishes", may_be_lost),
+        *judge(workload.increments, workload.counted()).violations("increments", may_be_lost),
+        *puts.violations("puts", may_be_lost),
+        *judge(workload.jobs, workload.finished_jobs()).violations("jobs", may_be_lost),
     ]
     is_reported = bool(node.get("/readyz").json.get("data_losses"))
     tokens = [token for _, token in workload.grants]
@@ -124,15 +131,6 @@ def _has_settled(site: Deployment) -> bool:
         return False
     site.move_address(primary)
     return all(primary.address in site.accepted(node) for node in NODES)
-
-
-def _violations(scenario: Scenario, calls: str, verdict: Verdict) -> list[str]:
-    found = {
-        "were acknowledged and lost": [] if scenario.known_loss else verdict.lost,
-        "took effect, although their error said that nothing was changed": verdict.executed_despite_refusal,
-        "took effect twice": verdict.repeated,
-    }
-    return [f"{len(names)} {calls} {what}, such as {', '.join(names[:4])}" for what, names in found.items() if names]
 
 
 def _main(name: str, folder: str, flavour: str, release: str) -> None:

@@ -14,6 +14,17 @@ class Verdict(NamedTuple):
     executed_despite_refusal: list[str]
     repeated: list[str]
 
+    def violations(self, calls: str, may_be_lost: Collection[str]) -> list[str]:
+        """`calls` names their kind. `may_be_lost` has the names of those that a known loss can have undone."""
+        found = {
+            "were acknowledged and lost": [name for name in self.lost if name not in may_be_lost],
+            "took effect, although their error said that nothing was changed": self.executed_despite_refusal,
+            "took effect twice": self.repeated,
+        }
+        return [
+            f"{len(names)} {calls} {what}, such as {', '.join(names[:4])}" for what, names in found.items() if names
+        ]
+
 
 def judge(outcomes: Mapping[str, str], effects: Collection[str]) -> Verdict:
     """Each call has a name of its own. `effects` has that name once for each time that the call took effect."""

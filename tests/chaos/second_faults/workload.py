@@ -140,15 +140,20 @@ class Workload:
         for caller in self._callers:
             caller.result()
 
+    def completed_calls(self) -> set[str]:
+        """The names of the calls that have returned so far."""
+        rival_puts = map(_rival_put, self.puts.overwritten.copy())
+        return {*self.publishes, *self.increments, *self.jobs, *self.puts.outcomes, *rival_puts}
+
     def counted(self) -> list[str]:
         """The name of each increment, as often as it took effect."""
         values = self._patient_client.get_many(list(self.increments), strong=True)
         return [name for name, value in values.items() for _ in range(value)]
 
-    def stored_puts(self, *, has_lost_data: bool) -> list[str]:
+    def stored_puts(self, may_be_lost: set[str]) -> list[str]:
         """The key of each put, as often as it is known to have taken effect. A loss may undo the rival's puts."""
         values = self._patient_client.get_many(list(self.puts.outcomes), strong=True)
-        return effects_of_puts(values, set() if has_lost_data else self.puts.overwritten)
+        return effects_of_puts(values, {key for key in self.puts.overwritten if _rival_put(key) not in may_be_lost})
 
     def finished_jobs(self) -> set[str]:
         """Wait until the README's program has emptied its topic, and return the reports that it wrote."""
@@ -166,6 +171,10 @@ class Workload:
 
     def lost_locks(self) -> int:
         return sum(map(is_lost, self._holds))
+
+
+def _rival_put(key: str) -> str:
+    return f"rival of {key}"
 
 
 def is_lost(held) -> bool:

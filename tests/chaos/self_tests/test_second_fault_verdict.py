@@ -19,3 +19,13 @@ def test_put_that_replaces_the_newer_value_of_the_rival_took_effect_twice() -> N
     values = {"kept": "kept", "overwritten": NEWER, "repeated": "repeated", "mixed up": "kept"}
     verdict = judge(dict.fromkeys([*values, "missing"], "ok"), effects_of_puts(values, {"overwritten", "repeated"}))
     assert (verdict.lost, verdict.repeated) == (["mixed up", "missing"], ["repeated"])
+
+
+def test_known_loss_excuses_only_the_loss_of_calls_during_the_fault() -> None:
+    outcomes = dict.fromkeys(["before", "during", "repeated", "after"], "ok") | {"refused": "later"}
+    verdict = judge(outcomes, ["repeated", "repeated", "refused"])
+    assert verdict.violations("puts", may_be_lost={"during", "repeated", "refused"}) == [
+        "2 puts were acknowledged and lost, such as before, after",
+        "1 puts took effect, although their error said that nothing was changed, such as refused",
+        "1 puts took effect twice, such as repeated",
+    ]
