@@ -19,7 +19,10 @@ Step = Literal["", "forwards", "back"]
 """How a fault sets the clock of Redis."""
 
 NEMESIS = "nemesis"
-"""The operation of a fault's event. Its value `loses` says that Redis may have lost acknowledged writes."""
+"""The operation of a fault's event. Its value `loses` says that Redis may have lost acknowledged writes.
+
+With `keeps_earlier_writes`, Redis goes back to a copy that has all writes from before the fault.
+"""
 
 
 @dataclass(frozen=True, slots=True)
@@ -88,9 +91,9 @@ def losses(history: History) -> list[Event]:
     return [event for event in select(history, NEMESIS) if event.values.get("loses")]
 
 
-def has_ended_leases(history: History) -> bool:
-    """Return whether a jump of the clock met a case in which docs/failures.md allows leases to end early."""
-    return any(event.values.get("ends_leases") for event in select(history, NEMESIS))
+def lease_ending_jumps(history: History) -> list[Event]:
+    """Return the jumps of the clock that met a case in which docs/failures.md allows leases to end early."""
+    return [event for event in select(history, NEMESIS) if event.values.get("ends_leases")]
 
 
 def save(history: History, path: Path) -> None:

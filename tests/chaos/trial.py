@@ -88,9 +88,17 @@ async def _strike(nemesis: Nemesis, made: World, recorder: Recorder, rng: random
     """When the fault began, and when the time to recover from it was over."""
     await _let_work(recorder, rng.uniform(*WARM_S), WARM_EVENTS)
     began_ms = recorder.now_ms()
+    if nemesis.keeps_earlier_writes:
+        await asyncio.to_thread(made.wait_for_replicas)
     await asyncio.to_thread(nemesis.fault, made, rng)
     is_excused = nemesis.loses and (nemesis.family != "another primary" or await asyncio.to_thread(made.reports_a_loss))
-    recorder.fault(nemesis.name, began_ms, loses=is_excused, clock_steps=nemesis.clock_steps)
+    recorder.fault(
+        nemesis.name,
+        began_ms,
+        loses=is_excused,
+        keeps_earlier_writes=nemesis.keeps_earlier_writes,
+        clock_steps=nemesis.clock_steps,
+    )
     await _let_work(recorder, TAIL_S, TAIL_EVENTS)
     ended_ms = recorder.now_ms()
     await _wait_for_required_operations(recorder)

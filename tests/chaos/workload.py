@@ -54,5 +54,5 @@ async def _record_loss_reports(context: RunContext) -> None:
     assert any(statuses), "no node returned its status"
     reports = {loss["generation"]: loss for status in statuses for loss in status.get("data_losses", ())}
     for generation, loss in reports.items():
-        values = {"is_certain": loss["is_certain"], "detail": loss["detail"]}
+        values = {"generation": generation, "is_certain": loss["is_certain"], "detail": loss["detail"]}
         context.recorder.instant("operator", LOSS_REPORT, f"generation {generation}", "ok", **values)

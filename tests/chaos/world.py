@@ -18,6 +18,7 @@ from typing import Literal
 
 from tests.chaos.faulty_redis import FAKETIME, FaultyRedis, why_no_other_clock
 from tests.chaos.recorder import Address, Recorder
+from tests.chaos.replication import wait_until_replicated
 from tests.harness.network.proxy import Proxy, ProxyThread, process_of
 from tests.harness.nodes.raft_cluster import complete_replicas, joined, leader_of
 from tests.harness.redis.redis_servers import RedisCluster, redis_cluster, watched
@@ -93,6 +94,12 @@ class World:
         """The primary, where its clock or its disk is to be reached."""
         assert isinstance(self.primary, FaultyRedis)
         return self.primary
+
+    def wait_for_replicas(self) -> None:
+        """Wait until each replica of the primary has all writes so far."""
+        replicas = {"one": int(self.setup.replica), "sentinel": 2, "cluster": 1}[self.setup.servers]
+        with self.primary.client() as client:
+            wait_until_replicated(lambda: client.info("replication"), replicas)
 
     def reports_a_loss(self) -> bool:
         """Whether the cluster says that data may be lost, once it has accepted another primary."""

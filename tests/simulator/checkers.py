@@ -8,9 +8,10 @@ from typing import Any
 
 from tests.chaos.checkers import violations
 from tests.chaos.checkers.cache import no_own_write_is_missed
+from tests.chaos.checkers.excuses import before_first
 from tests.chaos.checkers.holds import LOST_CODES, OPERATIONS, holds, no_two_holders
 from tests.chaos.checkers.lease import lease_end_ms
-from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, has_ended_leases, losses, select
+from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, lease_ending_jumps, losses, select
 from tests.simulator.clients.key_slots import only_running_jobs_hold_key_slots
 from tests.simulator.cluster import NODES
 from tests.simulator.faults import (
@@ -85,37 +86,34 @@ def _restarted(history: Sequence[Event], since_ms: float, until_ms: float) -> se
 
 def lost_leases_keep_others_out(history: Sequence[Event]) -> list[Violation]:
     """Check that a lease keeps other clients out until it ends, even after its holder got `lock_lost`."""
-    if has_ended_leases(history):
-        return []
     without_refusals = [event for event in history if event.outcome != "refused" or event.code not in LOST_CODES]
-    return no_two_holders(without_refusals) if len(without_refusals) < len(history) else []
+    found = no_two_holders(without_refusals) if len(without_refusals) < len(history) else []
+    return before_first(lease_ending_jumps(history), found)
 
 
 def every_job_is_done(history: Sequence[Event]) -> list[Violation]:
     """Check that each published job has exactly one result.
 
-    A worker acknowledges a job and publishes its result in one atomic group. Runs with data loss are not checked.
+    A worker acknowledges a job and publishes its result in one atomic group. The check of second results ends at the
+    first data loss. A run with a loss does not wait for its jobs, so any result may be missing.
     """
-    if losses(history):
-        return []
+    lost = losses(history)
     results: dict[tuple[str, Any], dict[str, Event]] = {}
     for event in select(history, "job_done"):
         results.setdefault((event.target, event.values["data"]), {})[event.values["result"]] = event
     found = [
         conflict("job not done", f"{event.target}: {event.values['data']} was published and never done", event)
         for event in select(history, "job_sent", outcome="ok")
-        if (event.target, event.values["data"]) not in results
+        if not lost and (event.target, event.values["data"]) not in results
     ]
     for (target, data), by_id in results.items():
         if len(by_id) > 1:
             found.append(conflict("job done twice", f"{target}: {data} has {len(by_id)} results", *by_id.values()))
-    return found
+    return before_first(lost, found)
 
 
 def deadlock_victims_hold_a_lock(history: Sequence[Event]) -> list[Violation]:
     """Check that a deadlock victim may hold another lock, or asked for several locks at once."""
-    if losses(history) or has_ended_leases(history):
-        return []
     acquires = select(history, "acquire")
     found = []
     for event in acquires:
@@ -127,7 +125,7 @@ def deadlock_victims_hold_a_lock(history: Sequence[Event]) -> list[Violation]:
         if not asks_for_several and not any(_may_hold(history, event, target) for target in others):
             says = f"{event.client} held nothing when it was refused {event.target}"
             found.append(conflict("innocent victim", says, event))
-    return found
+    return before_first([*losses(history), *lease_ending_jumps(history)], found)
 
 
 def _may_hold(history: Sequence[Event], victim: Event, target: str) -> bool:
@@ -155,12 +153,10 @@ def deadlocks_are_ended(history: Sequence[Event]) -> list[Violation]:
 def lost_locks_have_a_reason(history: Sequence[Event]) -> list[Violation]:
     """Check that a renewal is not refused with `lock_lost` while the lease runs and the holder has sent no release.
 
-    Runs with data loss are not checked, and neither are locks that are force-released or upgraded. A node that restarts
+    The check ends at the first data loss, and skips locks that are force-released or upgraded. A node that restarts
     or leaves forgets its leases, which then cannot be proved in a quarantine.
     """
-    removes_node = any(fault.target in REMOVING_FAULTS for fault in select(history, NEMESIS))
-    if losses(history) or has_ended_leases(history) or removes_node:
-        return []
+    removals = [fault for fault in select(history, NEMESIS) if fault.target in REMOVING_FAULTS]
     found, restarts = [], select(history, RESTART)
     for resource, events in by_target(select(history, *OPERATIONS)).items():
         if select(events, "force_release", "upgrade"):
@@ -173,7 +169,7 @@ def lost_locks_have_a_reason(history: Sequence[Event]) -> list[Violation]:
             if (hold.end_ms - since.invoked_ms) * SLACK + ROUNDED_MS < lease_end_ms(since) - since.invoked_ms:
                 says = f"{resource}: {hold.client} was notified that it lost a lock whose lease ran"
                 found.append(conflict("lost without a reason", says, since, refusal))
-    return found
+    return before_first([*losses(history), *lease_ending_jumps(history), *removals], found)
 
 
 def every_node_recovers(history: Sequence[Event]) -> list[Violation]:
@@ -201,10 +197,8 @@ def status_matches_refusals(history: Sequence[Event]) -> list[Violation]:
 def invalidated_results_stay_gone(history: Sequence[Event]) -> list[Violation]:
     """Check that a cached function returns no result stored before its tag was invalidated.
 
-    A near cache may lag by NEAR_STALE_MS. Runs with data loss are not checked.
+    A near cache may lag by NEAR_STALE_MS. The check ends at the first data loss.
     """
-    if losses(history):
-        return []
     calls, origins, found = select(history, "cached"), dict[str, Event](), []
     for event in calls:
         if event.values["is_new"]:
@@ -216,7 +210,7 @@ def invalidated_results_stay_gone(history: Sequence[Event]) -> list[Violation]:
             if origin is not None and is_old and event.invoked_ms > invalidation.completed_ms + NEAR_STALE_MS:
                 says = f"{event.values['value']} was returned though it had been invalidated"
                 found.append(conflict("result outlives its tag", says, origin, invalidation, event))
-    return found
+    return before_first(losses(history), found)
 
 
 def _with_versions(history: Sequence[Event], *operations: str) -> list[Event]:

@@ -53,6 +53,8 @@ class Fault(NamedTuple):
     """
     clock_steps: Step = ""
     """How it sets the clock of Redis. Then some promises about messages do not hold."""
+    keeps_earlier_writes: bool = False
+    """Whether a loss goes back only to a copy that was made after the fault began."""
 
     @property
     def name(self) -> str:
@@ -63,10 +65,10 @@ FAULTS: list[Fault] = []
 
 
 def _fault(
-    *, loses_data: bool = False, generations: int = 0, clock_steps: Step = ""
+    *, loses_data: bool = False, generations: int = 0, clock_steps: Step = "", keeps_earlier_writes: bool = False
 ) -> Callable[[FaultAction], FaultAction]:
     def add(run: FaultAction) -> FaultAction:
-        FAULTS.append(Fault(run, loses_data, max(generations, loses_data), clock_steps))
+        FAULTS.append(Fault(run, loses_data, max(generations, loses_data), clock_steps, keeps_earlier_writes))
         return run
 
     return add
@@ -341,13 +343,13 @@ async def a_lagging_replica_in_sync_takes_over(cluster: Cluster, rng: Random) ->
     await _lag_then_take_over(cluster, rng, rng.uniform(0.02, 0.9 * LAG_S))
 
 
-@_fault(loses_data=True, generations=2)
+@_fault(loses_data=True, generations=2, keeps_earlier_writes=True)
 async def a_replica_out_of_sync_takes_over(cluster: Cluster, rng: Random) -> None:
     """The replica lags until about the moment at which it leaves the set."""
     await _lag_then_take_over(cluster, rng, LAG_S + rng.uniform(0, 2))
 
 
-@_fault(loses_data=True, generations=2)
+@_fault(loses_data=True, generations=2, keeps_earlier_writes=True)
 async def redis_follows_another_for_a_while(cluster: Cluster, rng: Random) -> None:
     """Make Redis a replica for a while. Its data is unchanged, but the nodes must assume that it was replaced."""
     cluster.redis.valkey.refuse_writes("READONLY")
@@ -373,7 +375,7 @@ async def _snapshot_then_wait(cluster: Cluster, ago_s: float) -> bytes:
     return copy
 
 
-@_fault(loses_data=True)
+@_fault(loses_data=True, keeps_earlier_writes=True)
 async def redis_loses_the_latest(cluster: Cluster, rng: Random) -> None:
     """Lose the latest writes through a restart, or through a failover to a lagging replica."""
     copy = await _snapshot_then_wait(cluster, rng.choice((0.05, 1.0)) * rng.uniform(0.5, 1))
@@ -392,7 +394,7 @@ async def _wait_for_stable_leader(cluster: Cluster, least_s: float) -> None:
         leader = cluster.leader
 
 
-@_fault(loses_data=True)
+@_fault(loses_data=True, keeps_earlier_writes=True)
 async def redis_goes_back_in_time(cluster: Cluster, rng: Random) -> None:
     """Roll Redis back, as restoring a snapshot of its machine would. Connections stay open.
 
@@ -440,7 +442,7 @@ async def redis_loses_partitions(cluster: Cluster, rng: Random) -> None:
     valkey.evict([name for name in names if name.partition(b"}")[0] in lost])
 
 
-@_fault(loses_data=True, generations=2)
+@_fault(loses_data=True, generations=2, keeps_earlier_writes=True)
 async def two_primaries_take_writes(cluster: Cluster, rng: Random) -> None:
     """Cause a split brain: promote a replica while some nodes still reach the old primary."""
     old = cluster.redis

@@ -75,8 +75,9 @@ def simulate(cluster: Cluster, spec: Spec) -> RunResult:
         leaks, defects = cluster.run(_run_clients(cluster, recorder, planned, triggered), RUN_S_MAX), []
     except Stuck as stuck:
         leaks, defects = [], [str(stuck)]
-    if _had_unprotected_jump(cluster, recorder.history):
-        recorder.fault("an unprotected jump", 0, ends_leases=True, generations=0)
+    jumps = [fault for fault in select(recorder.history, NEMESIS) if fault.values.get("clock_steps")]
+    if jumps and _was_jump_unprotected(cluster, recorder.history):
+        recorder.fault("an unprotected jump", jumps[0].invoked_ms, ends_leases=True, generations=0)
     history, client_rate = recorder.history, planned.conditions.client_rate
     defects += [defect for machine in cluster.network.machines.values() for defect in machine.defects]
     violations = [*check_history(history), *leaks]
@@ -96,13 +97,11 @@ def simulate(cluster: Cluster, spec: Spec) -> RunResult:
     )
 
 
-def _had_unprotected_jump(cluster: Cluster, history: History) -> bool:
-    """Whether the clock of Redis jumped, and a node was missing or a new process became the leader.
+def _was_jump_unprotected(cluster: Cluster, history: History) -> bool:
+    """Whether a node was missing at a jump of the clock of Redis, or a new process became the leader.
 
     Such a leader may have no earlier reading of the clock. See docs/failures.md#a-jump-of-the-clock-of-redis.
     """
-    if not any(fault.values.get("clock_steps") for fault in select(history, NEMESIS)):
-        return False
     restarted = {event.target for event in select(history, RESTART)}
     logs = [(event.who, str(event.what)) for event in cluster.world.trace.events if event.kind == "log"]
     jump_prefix = Cause("", is_only_clock_jump=True).text
@@ -176,6 +175,7 @@ async def _inject(
         # generation again. See docs/failures.md#the-generation.
         generations += 1
     details = {"loses": fault.loses_data, "generations": generations, "giving_back_ms": GIVING_BACK_MS}
+    details["keeps_earlier_writes"] = fault.keeps_earlier_writes
     details["held_ms"] = max(HELD_US) // MS if point else 0
     recorder.fault(fault.name, began_ms, clock_steps=fault.clock_steps, **details)
     cluster.world.note("fault", name, "is over")

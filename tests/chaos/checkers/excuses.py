@@ -50,3 +50,9 @@ def before_first(faults: Iterable[Event], found: Iterable[Violation]) -> list[Vi
     """Return the violations that were complete before the first of these faults began. It cannot have caused them."""
     begins_ms = min((fault.invoked_ms for fault in faults), default=float("inf"))
     return [violation for violation in found if all(event.completed_ms < begins_ms for event in violation.events)]
+
+
+def may_undo(loss: Event, write: Event) -> bool:
+    """Return whether this loss of data can have undone an acknowledged write."""
+    is_in_copy = loss.values.get("keeps_earlier_writes") and write.completed_ms < loss.invoked_ms
+    return write.invoked_ms <= loss.completed_ms and not is_in_copy

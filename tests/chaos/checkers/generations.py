@@ -25,5 +25,10 @@ def generations_are_not_wasted(history: History) -> list[Violation]:
     return [conflict("generations wasted", f"{len(faults)} faults raised the generation {raised} times", first, last)]
 
 
+def highest_generation(history: History) -> int:
+    """Return the highest generation that a token or a version shows; 0 if there is none."""
+    return max(map(_number, select(history, "acquire", "put", outcome="ok")), default=0) // COUNTER
+
+
 def _number(event: Event) -> int:
     return int(event.values.get("version", 0)) if event.operation == "put" else token_of(event)

@@ -1,5 +1,6 @@
 """The loss report checker: "data lost" means that a fault lost data."""
 
+from tests.chaos.checkers.generations import highest_generation
 from tests.chaos.history import History, Violation, conflict, losses, select
 
 LOSS_REPORT = "loss_report"
@@ -7,8 +8,12 @@ LOSS_REPORT = "loss_report"
 
 
 def no_loss_is_reported_without_a_loss(history: History) -> list[Violation]:
-    """An uncertain report is allowed: the cluster cannot know whether a restarted Redis has kept its last writes."""
-    if losses(history):
-        return []
-    reports = (report for report in select(history, LOSS_REPORT) if report.values["is_certain"])
+    """An uncertain report is allowed: the cluster cannot know whether a restarted Redis has kept its last writes.
+
+    A loss does not explain the report of a generation that had begun before it.
+    """
+    reports = [report for report in select(history, LOSS_REPORT) if report.values["is_certain"]]
+    if lost := losses(history):
+        begun = highest_generation([event for event in history if event.completed_ms < lost[0].invoked_ms])
+        reports = [report for report in reports if report.values["generation"] <= begun]
     return [conflict("false data loss", f"no fault lost data: {report.values['detail']}", report) for report in reports]

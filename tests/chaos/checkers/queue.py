@@ -6,29 +6,34 @@ redelivered only after its visibility timeout, a nack, a redrive or a data loss.
 
 from itertools import combinations
 
-from tests.chaos.checkers.excuses import UnobservedDeliveries
+from tests.chaos.checkers.excuses import UnobservedDeliveries, may_undo
 from tests.chaos.checkers.messages import Delivery, Message, Topic, at_least_ms, topics
-from tests.chaos.history import Event, History, Violation, conflict, losses
+from tests.chaos.history import Event, History, Violation, conflict
 
 EXPIRED_CODES = ("receipt_expired", "receipt_superseded")
 
 
 def no_acknowledged_message_is_lost(history: History) -> list[Violation]:
-    """Check that each acknowledged publish after the last data loss is acked at least once.
+    """Check that each acknowledged publish is acked at least once, unless a data loss can have removed its message.
 
     An ack with an unknown outcome counts, because it may have removed the message.
     """
-    lost_until_ms = max((loss.completed_ms for loss in losses(history)), default=float("-inf"))
     found = []
     for topic in topics(history):
         for one in topic.messages.values():
-            answered = [e for e in one.publishes if e.outcome == "ok" and e.invoked_ms > lost_until_ms]
+            answered = [e for e in one.publishes if e.outcome == "ok" and _outlasts_losses(topic, one, e)]
             if answered and not one.tried("ack"):
                 fate = "delivered, but never acked" if one.deliveries else "never delivered"
                 last = [delivery.event for delivery in one.deliveries[-1:]]
                 says = f"{topic.name}: {one.id} was acknowledged and {fate}"
                 found.append(conflict("message lost", says, answered[0], *last))
     return found
+
+
+def _outlasts_losses(topic: Topic, message: Message, publish: Event) -> bool:
+    """A delivery after the last loss that can have undone the publish shows that Redis has kept the message."""
+    ends_ms = [loss.completed_ms for loss in topic.lost if may_undo(loss, publish)]
+    return not ends_ms or any(delivery.asked_ms > max(ends_ms) for delivery in message.deliveries)
 
 
 def no_unexpected_delivery(history: History) -> list[Violation]:

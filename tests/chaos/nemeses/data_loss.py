@@ -33,7 +33,7 @@ def flush_twice(world: World, rng: random.Random) -> None:
     command(world.primary, "FLUSHALL")
 
 
-@nemesis("redis forgets", loses=True)
+@nemesis("redis forgets", loses=True, keeps_earlier_writes=True)
 def old_snapshot(world: World, rng: random.Random) -> None:
     """The running server gets the data back that it had, as when a virtual machine is reset to a snapshot. No
     connection survives that."""
@@ -74,7 +74,7 @@ def restart_everything_empty(world: World, _: random.Random) -> None:
         node.wait_for("/readyz")
 
 
-@nemesis("another primary", loses=True, setup=WITH_REPLICA)
+@nemesis("another primary", loses=True, keeps_earlier_writes=True, setup=WITH_REPLICA)
 def lagging_failover(world: World, _: random.Random) -> None:
     """The replica misses the last writes, the primary dies, the replica takes over."""
     assert world.replica
@@ -87,7 +87,7 @@ def lagging_failover(world: World, _: random.Random) -> None:
     world.move_to(world.replica)
 
 
-@nemesis("another primary", loses=True, setup=WITH_REPLICA)
+@nemesis("another primary", loses=True, keeps_earlier_writes=True, setup=WITH_REPLICA)
 def promote_by_hand(world: World, _: random.Random) -> None:
     """An operator promotes a replica that is nearly in step, moves the address, and demotes the old primary."""
     assert world.replica
@@ -97,7 +97,7 @@ def promote_by_hand(world: World, _: random.Random) -> None:
     command(old, "REPLICAOF", "127.0.0.1", str(world.replica.port))
 
 
-@nemesis("another primary", loses=True, setup=WITH_REPLICA)
+@nemesis("another primary", loses=True, keeps_earlier_writes=True, setup=WITH_REPLICA)
 def two_primaries(world: World, rng: random.Random) -> None:
     """A replica is promoted while the old primary goes on: for a while some nodes reach the one, some the other."""
     assert world.replica
@@ -117,13 +117,13 @@ def swapped_redis(world: World, _: random.Random) -> None:
     world.move_to(world.spare)
 
 
-@nemesis("another primary", loses=True, setup=Setup(servers="sentinel"))
+@nemesis("another primary", loses=True, keeps_earlier_writes=True, setup=Setup(servers="sentinel"))
 def sentinel_failover(world: World, _: random.Random) -> None:
     """The primary dies, and sentinels promote its replica."""
     _kill_the_primary(world)
 
 
-@nemesis("another primary", loses=True, setup=Setup(servers="cluster"))
+@nemesis("another primary", loses=True, keeps_earlier_writes=True, setup=Setup(servers="cluster"))
 def cluster_failover(world: World, _: random.Random) -> None:
     """One of three primaries dies, and the others promote its replica."""
     _kill_the_primary(world)

@@ -27,6 +27,8 @@ class Nemesis:
     fault: Fault
     setup: Setup
     loses: bool = False
+    keeps_earlier_writes: bool = False
+    """Whether Redis goes back to a replica, or to a snapshot that the fault takes. Then only later writes are lost."""
     clock_steps: Step = ""
     """How the clock of Redis is set: then some promises do not hold."""
     job_ms: int = 0
@@ -59,6 +61,7 @@ def nemesis(
     family: str,
     *,
     loses: bool = False,
+    keeps_earlier_writes: bool = False,
     clock_steps: Step = "",
     job_ms: int = 0,
     watchdog_ms: int = 1000,
@@ -68,7 +71,9 @@ def nemesis(
 
     def add(fault: Fault) -> Fault:
         name = fault.__name__
-        REGISTERED[name] = Nemesis(name, family, fault, setup, loses, clock_steps, job_ms, watchdog_ms)
+        REGISTERED[name] = Nemesis(
+            name, family, fault, setup, loses, keeps_earlier_writes, clock_steps, job_ms, watchdog_ms
+        )
         return fault
 
     return add

@@ -1,34 +1,23 @@
 """Each excuse of a checker accepts what it explains, and still flags a violation that is planted beside it."""
 
 from dataclasses import replace
-from typing import NamedTuple
 
 import pytest
 
 from tests.chaos import checkers
 from tests.chaos import histories as h
-from tests.chaos.checkers import Checker, cache, jobs, rates, steps
+from tests.chaos.checkers import cache, jobs, rates, steps
 from tests.chaos.checkers.effects import EFFECTS, WORK
 from tests.chaos.checkers.generations import COUNTER
+from tests.chaos.checkers.loss_reports import LOSS_REPORT
 from tests.chaos.checkers.messages import TASKS
+from tests.chaos.excuse_cases import Case, later
 from tests.chaos.histories import ack, consume, consume_in_vain, event, fault, loss, nack, publish, settle
 from tests.chaos.history import LEFT, NEMESIS, Event
 
 
-class Case(NamedTuple):
-    checker: Checker
-    excuse: list[Event]
-    excused: list[Event]
-    """Breaks the rule unless the excuse is there."""
-    planted: list[Event]
-
-
 def to(target, events):
     return [replace(one, target=target) for one in events]
-
-
-def later(events, by_ms):
-    return [replace(one, invoked_ms=one.invoked_ms + by_ms, completed_ms=one.completed_ms + by_ms) for one in events]
 
 
 def second_attempt(name):
@@ -312,11 +301,78 @@ CASES |= {
 }
 
 
+def loss_report(generation):
+    return event("operator", LOSS_REPORT, "", (900, 900), generation=generation, is_certain=True, detail="")
+
+
+def entered_twice(name, *events):
+    """A rival enters while the first owner has an entry left."""
+    entries = h.enter("a", (0, 5), 1, 1), h.enter("a", (6, 7), 1, 2), h.enter("b", (30, 31), 2, 1)
+    return on_key(name, *entries, *events)
+
+
+def silent_extension(name):
+    extension = job("extend", name, (30, 31), receipt=f"1.1.1000.{name}", visibility_ms=50)
+    return [*running(name), job("cancel", name, (15, 16), state="cancelling"), extension]
+
+
+def missed_put(name):
+    return on_key(name, h.put(1, (0, 1)), h.get(0, (2000, 2001)))
+
+
+FAILOVER = [event("", NEMESIS, "failover", (22, 25), loses=True, keeps_earlier_writes=True)]
+CASES |= {
+    "message lost, acknowledged before a failover": Case(
+        checkers.no_acknowledged_message_is_lost, FAILOVER, [publish("a", (20, 23))], [publish("b", (20, 21))]
+    ),
+    "message lost, delivered after a loss": Case(
+        checkers.no_acknowledged_message_is_lost,
+        LOSS,
+        [publish("a", (0, 5)), consume("a", (30, 31), asked_ms=24)],
+        [publish("b", (0, 5)), consume("b", (30, 31))],
+    ),
+    "message lost, between a flush and a failover": Case(
+        checkers.no_acknowledged_message_is_lost, [loss((10, 12)), *FAILOVER], delivered("a"), [publish("b", (15, 16))]
+    ),
+    "loss report, loss": Case(
+        checkers.no_loss_is_reported_without_a_loss,
+        LOSS,
+        [h.put(2 * COUNTER + 1, (0, 1)), h.put(3 * COUNTER + 1, (20, 30)), loss_report(3)],
+        [loss_report(2)],
+    ),
+    "too many holders, release without a response and a loss": Case(
+        checkers.beliefs_fit_the_limit,
+        LOSS,
+        entered_twice("a", h.leave("a", (8, 9), 1, 1, "unknown")),
+        entered_twice("b", h.leave("a", (8, 9), 1, 1)),
+    ),
+    "two holders, release without a response": Case(
+        checkers.no_two_holders, on_key("a", h.release("a", (22, 25), 1, "unknown")), two_holders("a"), two_holders("b")
+    ),
+    "expired receipt, extension without a response": Case(
+        checkers.only_a_current_receipt_acts,
+        [settle("extend", "a", (8, 9), 1, "unknown", visibility_ms=50)],
+        expired_ack("a"),
+        expired_ack("b"),
+    ),
+    "job never ends, cancel without a response": Case(
+        jobs.every_job_ends, [job("cancel", "a", (15, 16), outcome="unknown")], running("a"), running("b")
+    ),
+    "cancel not reported, loss": Case(
+        rule("cancel not reported"), LOSS, silent_extension("a"), later(silent_extension("b"), 10_000)
+    ),
+    "miss, invalidation without a response": Case(
+        checkers.no_stale_read,
+        on_key("a", h.invalidate((5, 6), "unknown")),
+        missed_put("a"),
+        later(missed_put("a"), 10_000),
+    ),
+}
+
+
 @pytest.mark.parametrize("case", CASES.values(), ids=CASES)
 def test_excuse_does_not_hide_a_planted_violation(case):
-    assert case.checker(case.excused), "the excuse is needed"
-    assert case.checker([*case.excuse, *case.excused]) == []
-    assert case.checker([*case.excuse, *case.excused, *case.planted])
+    case.check()
 
 
 @pytest.mark.parametrize("excuse", UNOBSERVED.values(), ids=UNOBSERVED)

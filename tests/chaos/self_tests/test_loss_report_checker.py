@@ -12,5 +12,6 @@ from tests.chaos.history import NEMESIS, Event
 )
 def test_certain_loss_report_needs_a_fault_that_lost_data(loses: bool, is_certain: bool, rules: list[str]) -> None:
     fault = Event("", NEMESIS, "fault", 0, 1, "ok", values={"loses": loses})
-    report = Event("operator", LOSS_REPORT, "generation 2", 2, 2, "ok", values={"is_certain": is_certain, "detail": ""})
+    values = {"generation": 2, "is_certain": is_certain, "detail": ""}
+    report = Event("operator", LOSS_REPORT, "generation 2", 2, 2, "ok", values=values)
     assert [violation.rule for violation in violations([fault, report])] == rules

@@ -366,6 +366,7 @@ GOOD: dict[str, list[Event]] = {
         loss((10, 11)),
         ack("m", (12, 13), 1, "refused", "receipt_expired"),
         consume("m", (14, 15), 1, receipt="other"),
+        event("c", "ack", "t", (16, 17), id="m", receipt="other"),
     ],
     "an ack while the next delivery is in flight": [
         publish("m", (0, 5)),

@@ -5,6 +5,7 @@ Their operations have names of their own, because the other checkers expect the 
 
 from typing import Any
 
+from tests.chaos.checkers.excuses import before_first
 from tests.chaos.clients.queue_clients import RETRY_S, VISIBILITY_MS, QueueClient, QueueSession
 from tests.chaos.history import Event, History, Violation, conflict, losses, select
 from tests.chaos.run_context import RunContext, random_node
@@ -71,13 +72,13 @@ KEY_SLOTS: tuple[QueueClient, ...] = (_operator, _worker, _worker)
 def only_running_jobs_hold_key_slots(history: History) -> list[Violation]:
     """Check that no more jobs run than the highest limit, and that jobs wait only behind one that is ready or runs.
 
-    The second rule is not checked in runs with data loss, which may lose the setting.
+    The second rule ends at the first data loss, which may lose the setting.
     """
-    found, has_losses = [], bool(losses(history))
+    found, blocked = [], []
     for event in select(history, _COUNTS):
         counts = event.values
         if counts["inflight"] > SLOTS_MAX:
             found.append(conflict("too many of a key", f"{counts['inflight']} jobs of one key run at once", event))
-        if counts["waiting"] and not (counts["ready"] or counts["inflight"] or has_losses):
-            found.append(conflict("key slot not freed", f"{counts['waiting']} jobs wait, and none runs", event))
-    return found
+        if counts["waiting"] and not (counts["ready"] or counts["inflight"]):
+            blocked.append(conflict("key slot not freed", f"{counts['waiting']} jobs wait, and none runs", event))
+    return found + before_first(losses(history), blocked)
