@@ -27,6 +27,7 @@ NAMES = (
     "steps",
     "sleeps",
     "children",
+    "streams",
     "outbox",
     "client",
     "replicas",

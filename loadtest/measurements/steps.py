@@ -3,18 +3,15 @@
 A ratio of 10 between 990 steps and 99 means that the time grows in proportion to the number of steps.
 """
 
-import shutil
 import subprocess
-import sys
 from collections.abc import Callable, Iterator
 from functools import partial
 from typing import NamedTuple
 
+from loadtest.programs.commands import CLIENTS
 from loadtest.rounds import figure, ratio, table
-from loadtest.stage import BenchError, Missing, Stage
-from tests.harness.support import ROOT
+from loadtest.stage import BenchError, Stage
 
-PROGRAM = ROOT / "loadtest" / "programs" / "concurrent_steps"
 ROUNDS = 21
 
 
@@ -25,18 +22,6 @@ class Times(NamedTuple):
     """The steps of a first run."""
     replay_ms: float
     """The same steps after a sleep, with the request for the journal."""
-
-
-def python_command() -> tuple[str, ...]:
-    return sys.executable, "-P", f"{PROGRAM}.py"
-
-
-def node_command() -> tuple[str, ...]:
-    package = ROOT / "client" / "js"
-    subprocess.run(["make", "--silent", "js"], cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
-    if not (shutil.which("node") and (package / "node_modules").is_dir()):
-        raise Missing("Node 20", "make node")
-    return "node", f"{PROGRAM}.cjs", str(package)
 
 
 def start(stage: Stage, command: tuple[str, ...], url: str) -> Callable[[int], Times]:
@@ -64,8 +49,8 @@ def compare(stage: Stage, run_job: Callable[[int], Times]) -> list[str]:
 def measure(stage: Stage) -> Iterator[str]:
     url = stage.node(stage.redis()).url
     rows = []
-    for title, command in (("async Python", python_command), ("TypeScript", node_command)):
+    for title, command in CLIENTS.items():
         with stage.if_installed():
-            rows.append([title, *compare(stage, start(stage, command(), url))])
+            rows.append([title, *compare(stage, start(stage, command("concurrent_steps"), url))])
     growth = [f"time to {work} 990 steps, ratio to 99" for work in ("store", "replay")]
     yield table(["concurrent steps", "job of 99 steps, ms", *growth], rows)

@@ -13,7 +13,7 @@ from simpul import Simpul
 from simpul.blocking import Topic
 
 from loadtest.cpu import cpu_s
-from loadtest.measurements.steps import node_command
+from loadtest.programs.commands import node_command
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Stage, require_library
 
@@ -66,8 +66,7 @@ def measure(stage: Stage) -> Iterator[str]:
     compare("blocking Python", (*PYTHON, "blocking"), "blocking", jobs)
     compare("async Python", (*PYTHON, "async"), "async", jobs)
     with stage.if_installed():
-        node, _, package = node_command()
-        compare("TypeScript", (node, "loadtest/programs/counted_tasks.cjs", package), "node", jobs)
+        compare("TypeScript", node_command("counted_tasks"), "node", jobs)
     with stage.if_installed():
         messages = celery_jobs(url, sp.topic("celery:celery"), stage.size(500, 10))
         compare("Celery's main process", (*PYTHON, "celery"), "celery:celery", messages)

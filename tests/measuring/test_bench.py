@@ -36,6 +36,7 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
         "cost",
         "endpoints",
         "middleware",
+        "streams",
         "outbox",
     ],
 )
