@@ -1,5 +1,6 @@
 // `job.emit` and `job.stream`. test_node_programs.py runs this with a real node.
 import assert from "node:assert/strict";
+import { AsyncResource } from "node:async_hooks";
 import { getEventListeners, once } from "node:events";
 import { test } from "node:test";
 
@@ -68,7 +69,7 @@ test("a value belongs to the innermost step, also beside a concurrent step and u
 });
 
 test("a suspension flushes, a replayed step emits nothing, and a later step begins without a value", async (t) => {
-  shorten(t, "steps/emitter", "INTERVAL_MS", 10 * HANG_MS);
+  shorten(t, "steps/stream-sender", "INTERVAL_MS", 10 * HANG_MS);
   const { job, stopsAt } = await durable(t, async ({ emit, step, waitFor }) => {
     await step("a", () => emit(1));
     emit(2);
@@ -171,6 +172,41 @@ test("values are plain JSON with a transformer, and those without that form are 
   assert.equal(log.warnings.length, 1);
 });
 
+for (const [path, requestFor, ending] of [
+  ["/queue/ack", ({ topic, receipt }) => ({ topic, receipts: [receipt] }), []],
+  ["/atomic", ({ topic, receipt }) => ({ operations: [{ op: "queue.ack", topic, receipt }] }), []],
+  ["/queue/bury", ({ topic, receipt }) => ({ topic, receipt, reason: "over" }), ["job_failed"]],
+]) {
+  test(`a function that ends its delivery with ${path} keeps all values`, async (t) => {
+    shorten(t, "steps/stream-sender", "INTERVAL_MS", 10 * HANG_MS);
+    const { sp, job } = await durable(t, async (message) => {
+      [1, 2].forEach(message.emit);
+      await sp.call(path, requestFor(message));
+    });
+    assert.deepEqual(await read(job), ["begin null", "null: 1", "null: 2", ...ending]);
+  });
+}
+
+test("a callback without its step's async context gets a warning, and AsyncResource.bind restores it", async (t) => {
+  const socket = new AsyncResource("socket");
+  const { job, log } = await durable(t, ({ emit, step }) =>
+    step("a", () => {
+      socket.runInAsyncScope(AsyncResource.bind(() => emit(1)));
+      socket.runInAsyncScope(() => emit(log.warnings.length));
+    }),
+  );
+  assert.deepEqual(await read(job), ["begin a", "a: 1", "begin null", "null: 0"]);
+  assert.match(String(log.warnings), /without the job's async context/);
+});
+
+test("a callback that emits after its job has returned causes no gap", async (t) => {
+  const { job } = await durable(t, ({ emit }) => {
+    emit(1);
+    setImmediate(emit, "late");
+  });
+  assert.deepEqual(await read(job), ["begin null", "null: 1"]);
+});
+
 test("a flood keeps its newest values after a gap", async (t) => {
   const { job } = await durable(t, ({ emit }) => range(100_000).forEach(emit));
   const lines = await read(job);
@@ -225,7 +261,7 @@ for (const [kind, warning] of [
 }
 
 test("the first value goes at once, and later ones share a request", async (t) => {
-  shorten(t, "steps/emitter", "INTERVAL_MS", 10 * HANG_MS);
+  shorten(t, "steps/stream-sender", "INTERVAL_MS", 10 * HANG_MS);
   const handle = async ({ emit }) => {
     for (const value of [1, 2, 3]) {
       emit(value);
@@ -292,7 +328,7 @@ test("a stream works with fake timers, and no timer or abandoned reader keeps th
       const worker = tasks.worker({ run });
       const stream = (await tasks.enqueue("run", [])).stream();
       for (let count = 0; count < 3; count++) console.log((await stream.next()).value.value);
-      require("./node_modules/simpul/dist/steps/emitter.js").INTERVAL_MS = ${10 * HANG_MS};
+      require("./node_modules/simpul/dist/steps/stream-sender.js").INTERVAL_MS = ${10 * HANG_MS};
       finish();
       await worker.stop();
     })();`);

@@ -28,6 +28,15 @@ test("waits without a worker warn once, when the job is ready", async (t) => {
   assert.match(log.warnings[0], /is ready, but its topic .* has no worker/);
 });
 
+test("a reader of a stream without a worker warns", async (t) => {
+  const { tasks, log } = setUp(t);
+  const next = (await tasks.enqueue("work", [])).stream().next();
+  await until(() => log.warnings.length);
+  tasks.worker({ work() {} });
+  assert.equal((await next).done, true);
+  assert.match(log.warnings[0], /has no worker, so stream\(\) keeps waiting/);
+});
+
 test("a wait behind a busy worker does not warn", async (t) => {
   const { tasks, log, checks } = setUp(t);
   let finish;

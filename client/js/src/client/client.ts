@@ -22,6 +22,7 @@ import { hide } from "../common/hide";
 import { consoleLog, type Log, Logger } from "../common/log";
 import { newRequestId } from "../common/names";
 import { checkOptions, checkPositiveInteger } from "../common/options";
+import { currentScope } from "../common/scope";
 import { acquire, type LockNames, type LockOptions, withLock } from "../lock/acquire";
 import type { AcquiredLock, HeldLocks } from "../lock/hold";
 import { WITH_REQUEST_ID } from "../openapi";
@@ -211,6 +212,8 @@ export class Simpul {
     const sendOptions = { ...options, idReusedForMs: fields.request_id ? Infinity : 0 };
     const send = () =>
       this.context.transport.post(encodeURI(path) as P, { ...fields, request_id } as Request<P>, sendOptions);
+    const flushing = currentScope()?.path.at(-1)!.beforeCall?.(path, fields);
+    if (flushing) await flushing;
     const response = await (writesValues(path) ? this.cacheContext.writer.change("any", send) : send());
     logCallWarnings(this.context.log, path, fields, response);
     return response;

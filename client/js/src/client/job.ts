@@ -86,8 +86,8 @@ export class Job<Result = unknown> {
   async *stream<Value = unknown>(options: StreamOptions = {}): AsyncGenerator<StreamItem<Value>, void> {
     checkOptions(options, ["after", "signal"]);
     const { signal } = options;
-    const { transport } = this.#context;
-    const reader = new StreamReader(transport, this, options);
+    const { transport, workerChecks } = this.#context;
+    const reader = new StreamReader(transport, workerChecks, this, options);
     if (this.#publish) await this.#publishRow(signal);
     let found: JobStatus;
     do {
@@ -189,7 +189,7 @@ export class Job<Result = unknown> {
     const isClosed = () => transport.closeCount !== closeCount;
     const ownTopicWait = ResultWait.begin(this.topic);
     const pollMs = ownTopicWait ? CHECK_EVERY_MS : LONG_POLL_MS;
-    const endWorkerCheck = this.#context.workerChecks.begin(this.topic, this.id);
+    const endWorkerCheck = this.#context.workerChecks.begin(this.topic, this.id, "result");
     try {
       if (this.#publish) await this.#publishRow(options.signal);
       await this.reportWaiter(options.signal);

@@ -54,6 +54,8 @@ export class Scope {
   unstoredSend: string | undefined;
   /** For the outermost scope: called when an error of code that the run has started ends the process. */
   onCrash: ((error: unknown) => void) | undefined;
+  /** For the outermost scope: returns what a request of `sp.call` must wait for, if anything. */
+  beforeCall: ((path: string, request: object) => Promise<unknown> | undefined) | undefined;
   /** For a phase whose function has ended. */
   outcome: "returned" | "failed" | undefined;
   private blockedCalls = 0;

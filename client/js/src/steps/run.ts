@@ -16,6 +16,7 @@ import type { Handler, Message } from "../tasks/message";
 import type { Transformer } from "../tasks/transformer";
 import { BusyLocks } from "./busy-locks";
 import { Emitter } from "./emitter";
+import { settlementIn } from "./own-settlement";
 import type { Pitfalls } from "./pitfalls";
 import { StepOrder } from "./step-order";
 import { outputOf } from "./step-output";
@@ -32,6 +33,9 @@ const TIME_LIMIT_MARGIN_MS = 1_000;
 const STORE_FULL_DELAY_MS = 10_000;
 /** The interruptions after which the worker still has the delivery. */
 const KEEP_DELIVERY = ["job_cancelled", "time_limit_exceeded"];
+const LOST_CONTEXT =
+  "emits from a callback without the job's async context while a step runs. Such values belong to no step, so a " +
+  "retry of the step does not clear them. Wrap the callback in AsyncResource.bind().";
 
 export interface RunSettings {
   handler: Handler;
@@ -191,7 +195,7 @@ export class Run {
       this.rootWork = undefined;
       this.pitfalls = undefined;
       this.isOver = true;
-      if (isDone) this.emitter?.complete();
+      this.emitter?.onOutcome(isDone);
       this.callErrors?.onRunOver(this.suspension !== undefined);
       this.phases.clear();
       this.leftoverRejection = undefined;
@@ -201,7 +205,7 @@ export class Run {
       this.releaseLocks([...this.root.open].filter(({ isBlocked }) => isBlocked || this.suspension));
       if (this.lockReleases.length > 0) await Promise.all(this.lockReleases);
       if (this.emitter) await this.flushStream();
-      this.emitter?.end();
+      this.emitter?.sender.close();
       const checking = hasReturned && this.owner.onReturned();
       if (checking) await checking;
     }
@@ -227,13 +231,18 @@ export class Run {
 
   /** After a cancel it still emits, because a job that ignores the cancel may be done. */
   emit(value: unknown): void {
-    if (!this.suspension) this.openStream().emit(value, outputOf(this.callerScope));
+    if (this.suspension) return;
+    const emitter = this.openStream();
+    const scope = this.callerScope;
+    if (scope !== currentScope() && [...scope.open].some(({ kind }) => kind === "step")) emitter.warn(LOST_CONTEXT);
+    emitter.emit(value, outputOf(scope));
   }
 
   openStream(): Emitter {
     if (!this.emitter) {
       this.emitter = new Emitter(this.requests, this.owner);
-      if (this.isOver) this.emitter.end();
+      this.root.beforeCall = (path, request) => this.flushIfSettling(path, request);
+      if (this.isOver) this.emitter.onOutcome(false);
     }
     return this.emitter;
   }
@@ -247,7 +256,8 @@ export class Run {
   async flushStream(): Promise<boolean> {
     if (!this.emitter) return true;
     const leftMs = this.root.startedAt + this.settings.timeLimitMs - this.timeLimitMarginMs / 2 - now();
-    return await this.emitter.flush(Math.min(this.briefWaitMs, leftMs));
+    const isFlushed = await this.emitter.sender.flush(Math.min(this.briefWaitMs, leftMs));
+    return isFlushed && !this.emitter.hasLateValues;
   }
 
   /** Ends the run as if the function had returned. */
@@ -322,6 +332,14 @@ export class Run {
       if (now() >= endsAt || isNeedless() || this.runningSteps().length + this.runningLocks().length === 0) return;
       await this.untilChanged(endsAt);
     }
+  }
+
+  /** The stream's last items need the delivery. */
+  private flushIfSettling(path: string, request: object): Promise<unknown> | undefined {
+    const settlement = settlementIn(path, request, this.owner.message.receipt);
+    if (!settlement) return undefined;
+    this.emitter?.sender.setComplete(settlement === "queue.ack");
+    return this.flushStream();
   }
 
   private get timeLimitMarginMs(): number {

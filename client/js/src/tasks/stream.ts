@@ -4,6 +4,7 @@ import type { Schemas } from "../common/api";
 import { now, sleep } from "../common/clock";
 import { clientClosed, explainOldNodes } from "../common/errors";
 import type { Transport } from "../transport/transport";
+import type { WorkerChecks } from "./worker-check";
 
 /** The least time between two requests, so that a reader's cost does not grow with the rate of values. */
 const POLL_INTERVAL_MS = 100;
@@ -33,6 +34,7 @@ export class StreamReader {
 
   constructor(
     private readonly transport: Transport,
+    private readonly workerChecks: WorkerChecks,
     private readonly job: { topic: string; id: string },
     { after, signal }: StreamOptions,
   ) {
@@ -59,6 +61,7 @@ export class StreamReader {
     if (now() < this.nextPollAt) await sleep(this.nextPollAt - now(), signal);
     this.throwIfClosed();
     const request = { topic: job.topic, id: job.id, after, wait_ms: LONG_POLL_MS };
+    const endWorkerCheck = after ? undefined : this.workerChecks.begin(job.topic, job.id, "stream");
     try {
       // In the lane of the other long polls, many readers would delay the waits for locks.
       const page = await this.transport.post("/queue/read-stream", request, { signal, lane: "unlimited" });
@@ -67,6 +70,8 @@ export class StreamReader {
     } catch (error) {
       this.throwIfClosed();
       return explainOldNodes("Job.stream()", "0.14.0")(error);
+    } finally {
+      endWorkerCheck?.();
     }
   }
 

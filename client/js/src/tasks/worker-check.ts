@@ -1,6 +1,6 @@
 /**
- * Warns a caller that waits for the result of a job whose topic has no worker. The check runs beside the wait, so its
- * requests, and their failures, never affect the result.
+ * Warns a caller that waits for the result or the stream of a job whose topic has no worker. The check runs beside the
+ * wait, so its requests, and their failures, never affect the result.
  */
 
 import type { Schemas } from "../common/api";
@@ -17,12 +17,12 @@ export class WorkerChecks {
   constructor(private readonly transport: Transport) {}
 
   /** Returns a function that must be called when the wait ends. */
-  begin(topic: string, id: string): () => void {
+  begin(topic: string, id: string, method: "result" | "stream"): () => void {
     let requests: AbortController | undefined;
     const run = async () => {
       const { signal } = (requests ??= new AbortController());
       // An old node or a proxy may refuse these requests. The wait itself reports an outage.
-      const isSettled = await this.check(topic, id, { signal, failFast: true }).catch(() => true);
+      const isSettled = await this.check(topic, id, method, { signal, failFast: true }).catch(() => true);
       if (!isSettled && !signal.aborted) timer.refresh();
     };
     const timer = after(CHECK_AFTER_MS, () => void run()).unref();
@@ -33,7 +33,7 @@ export class WorkerChecks {
   }
 
   /** False if the check must be repeated later. */
-  private async check(topic: string, id: string, options: SendOptions): Promise<boolean> {
+  private async check(topic: string, id: string, method: string, options: SendOptions): Promise<boolean> {
     if (this.warnedTopics.has(topic)) return true;
     if (this.checkingTopics.has(topic)) return false;
     this.checkingTopics.add(topic);
@@ -42,7 +42,7 @@ export class WorkerChecks {
       if (state === "ready" && !(await this.hasWorker(topic, options))) {
         this.warnedTopics.add(topic);
         this.transport.log.warn(
-          `Job ${id} is ready, but its topic ${topic} has no worker, so result() keeps waiting. ` +
+          `Job ${id} is ready, but its topic ${topic} has no worker, so ${method}() keeps waiting. ` +
             "Start one with tasks.worker(). This is logged once.",
         );
       }
