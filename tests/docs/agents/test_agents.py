@@ -366,3 +366,4 @@ def test_pydantic_ai_adapter_repeats_only_failed_and_interrupted_steps(
     assert job.result(DEADLINE_S) == "Done."
     assert [(refund.order, refund.cents) for refund in project.refunds()] == [(7, 700), (8, 800)]
     assert (len(model.requests), model.tool_results) == (7, ["refunded 7", "refunded 8"])
+    assert "support__model.request 1" in job.status().steps, "a change of the model must rename no step"
