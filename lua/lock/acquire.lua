@@ -33,9 +33,11 @@ local Lease = require("lock.lib.lease")
 local MultiLock = require("lock.lib.multi_lock")
 local PlainGrant = require("lock.lib.plain_grant")
 
+-- In the short form of a call, latest_ms takes the place of the first optional argument that is left out (see lib/time_bound).
 local latest_ms, last_argument = ARGV.latest_ms, ARGV[#ARGV]
 if string.byte(last_argument) == TimeBound.short_form_mark then
-  latest_ms, ARGV[#ARGV] = string.sub(last_argument, 2), nil -- luacheck: ignore 122
+  latest_ms = string.sub(last_argument, 2)
+  ARGV[#ARGV] = nil -- luacheck: ignore 122
 end
 local fence = redis.call("GET", KEYS.fence)
 local counter = redis.call("GET", KEYS.tokens)
@@ -59,40 +61,46 @@ end
 local highest, ttl_ms = ARGV.highest_token, ARGV.ttl_ms
 local may_grant = PlainGrant.may_grant(counter, highest)
 local is_plain = may_grant and not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
-local is_free = is_plain and redis.call("EXISTS", KEYS.hold, KEYS.waiters, KEYS.lock_events) == 0
-if is_free then
-  for at = FIRST.other_hold, #KEYS, MultiLock.keys_per_lock do
-    if redis.call("EXISTS", KEYS[at], KEYS[at + MultiLock.waiters_offset]) ~= 0 then
-      is_free = false
-      break
+local hold -- of the first lock, if a plain request was not granted
+if is_plain and not KEYS[FIRST.other_hold] then
+  -- One lock. A single command detects the most common case.
+  local is_free_without_events = redis.call("EXISTS", KEYS.hold, KEYS.waiters, KEYS.lock_events) == 0
+  if not is_free_without_events then
+    hold = redis.call("GET", KEYS.hold)
+  end
+  if is_free_without_events or (not hold and redis.call("EXISTS", KEYS.waiters) == 0) then
+    local token = PlainGrant.write(KEYS.tokens, counter, KEYS.hold, ARGV.owner, ttl_ms)
+    if not is_free_without_events then
+      Events.record(KEYS.lock_events, "granted", KEYS.hold, ARGV.owner, counter, "exclusive", "ttl_ms", ttl_ms)
     end
-  end
-end
-local hold = is_plain and not is_free and redis.call("GET", KEYS.hold)
--- The EXISTS above also counts the stream of events. A single lock without a hold or waiters is free, and its grant is recorded.
-local is_free_with_events = is_plain
-  and not (is_free or hold or KEYS[FIRST.other_hold])
-  and redis.call("EXISTS", KEYS.waiters) == 0
-if is_free or is_free_with_events then
-  local token, expires_in_ms, hold_suffix = PlainGrant.write(KEYS.tokens, counter, KEYS.hold, ARGV.owner, ttl_ms)
-  if is_free_with_events then
-    Events.record(KEYS.lock_events, "granted", KEYS.hold, ARGV.owner, counter, "exclusive", "ttl_ms", ttl_ms)
-  end
-  if not KEYS[FIRST.other_hold] then
     if ARGV.fingerprint ~= "" then
-      Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, token, ttl_ms + 0, "" }, ARGV.caller)
+      local reply = { OK, token, ttl_ms + 0, Grant.about_plain }
+      Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply, ARGV.caller)
     end
     return token
   end
-  local reply = { OK, token, ttl_ms + 0, "" }
-  local other_count = (#KEYS - FIRST.other_hold + 1) / MultiLock.keys_per_lock
-  token = redis.call("INCRBY", KEYS.tokens, other_count) - other_count
+elseif is_plain then
+  -- Several locks, while no events are recorded.
+  local are_free = redis.call("EXISTS", KEYS.hold, KEYS.waiters, KEYS.lock_events) == 0
   for at = FIRST.other_hold, #KEYS, MultiLock.keys_per_lock do
-    redis.call("PSETEX", KEYS[at], expires_in_ms, string.format(Hold.exclusive_format, token, hold_suffix))
-    reply[#reply + 1], reply[#reply + 2], reply[#reply + 3] = token, ttl_ms + 0, ""
-    token = token + 1
+    are_free = are_free and redis.call("EXISTS", KEYS[at], KEYS[at + MultiLock.waiters_offset]) == 0
   end
-  return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply, ARGV.caller)
+  if are_free then
+    local first_token, expires_in_ms, hold_suffix = PlainGrant.write(KEYS.tokens, counter, KEYS.hold, ARGV.owner, ttl_ms)
+    local lease_ms = ttl_ms + 0
+    local reply = { OK, first_token, lease_ms, Grant.about_plain }
+    local other_count = (#KEYS - FIRST.other_hold + 1) / MultiLock.keys_per_lock
+    local token = redis.call("INCRBY", KEYS.tokens, other_count) - other_count
+    for at = FIRST.other_hold, #KEYS, MultiLock.keys_per_lock do
+      redis.call("PSETEX", KEYS[at], expires_in_ms, string.format(Hold.exclusive_format, token, hold_suffix))
+      reply[#reply + 1] = token
+      reply[#reply + 1] = lease_ms
+      reply[#reply + 1] = Grant.about_plain
+      token = token + 1
+    end
+    return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply, ARGV.caller)
+  end
+  hold = redis.call("GET", KEYS.hold)
 end
 if hold then
   local refusal = DescribeHolders.refusal_if_plain(hold, KEYS.hold, KEYS.waiters)
@@ -131,14 +139,16 @@ for number, lock in ipairs(locks) do
     return { LIMIT_MISMATCH, state.limit }
   end
   local own = options.is_reentrant and state.mode == mode and Hold.find(lock, owner)
-  local has_enough_permits = own and (own.details and own.details.permits or 0) >= options.permits
-  -- A restored semaphore may exceed its limit. Then some of its holds had ended, and it is not known which.
-  reentered[number] = has_enough_permits and ChangeHold.reclaim_permits(lock, state, 0, now_ms) and own or nil
-  -- A hold is not taken again if its maximum hold time is over, or if it was restored only to keep others out.
-  if reentered[number] and Lease.hold_left(own.details, now_ms) <= Hold.in_doubt_ms then
-    reentered[number] = nil
+  if own then
+    local own_permits = own.details and own.details.permits or 0
+    -- A restored semaphore may exceed its limit. Then some of its holds had ended, and it is not known which.
+    local has_permits = own_permits >= options.permits and ChangeHold.reclaim_permits(lock, state, 0, now_ms)
+    -- A hold is not taken again if its maximum hold time is over, or if it was restored only to keep others out.
+    if has_permits and Lease.hold_left(own.details, now_ms) > Hold.in_doubt_ms then
+      reentered[number] = own
+    end
   end
-  if not reentered[number] and not Grant.has_room_for(lock, state, mode, options.permits, owner, now_ms) then
+  if not reentered[number] and not Grant.try_make_room(lock, state, mode, options.permits, owner, now_ms) then
     if mode == "shared" and state.mode == mode and state.live >= Limits.lock_holders_max then
       return { LOCK_HOLDERS_FULL, number }
     end
@@ -146,10 +156,11 @@ for number, lock in ipairs(locks) do
     break
   end
 end
-if not blocked_number and begins_in_ms > 0 and not (Tokens.is_proven(ARGV.proven, fence) and #reentered == #locks) then
-  return { LOCK_QUARANTINE, begins_in_ms }
-end
 if not blocked_number then
+  -- In a quarantine, an owner may only take its proven holds again.
+  if begins_in_ms > 0 and not (Tokens.is_proven(ARGV.proven, fence) and #reentered == #locks) then
+    return { LOCK_QUARANTINE, begins_in_ms }
+  end
   for number, lock in ipairs(locks) do
     -- A re-entrant acquire skips the wait queue: the requests in it wait for this owner.
     if not reentered[number] and redis.call("EXISTS", lock.waiters) == 1 then

@@ -30,7 +30,8 @@ local Lease = require("lock.lib.lease")
 local MultiLock = require("lock.lib.multi_lock")
 
 local found = redis.call("MGET", KEYS.fence, KEYS.hold)
-local installed, hold, owner = found[1], found[2], ARGV.owner
+local installed, hold = found[1], found[2]
+local owner = ARGV.owner
 if installed ~= ARGV.fence then
   return Fence.refusal(installed, ARGV.fence)
 end
@@ -42,13 +43,13 @@ if ARGV.fingerprint ~= "" then
   end
 end
 
--- The fast path for one plain hold of this generation. It precedes the functions that the other cases need, because defining those
--- costs more than the whole fast path.
+-- The fast path for one plain hold of this generation, whose new lease is no longer than its longest so far. It precedes the
+-- functions that the other cases need, because defining those costs more than the whole fast path.
 local token, longest_ms, holder = string.match(hold or "", Hold.plain_pattern)
 local wanted_ms = ARGV.ttl_ms == "" and longest_ms or ARGV.ttl_ms
 local is_plain = token == ARGV.tokens and holder == owner and not first_outcome and not KEYS[FIRST.other_hold]
 if is_plain and longest_ms - wanted_ms >= 0 and token - CounterLoss.first_count(ARGV.fence) >= 0 then
-  local expires_in_ms = math.ceil(wanted_ms * Lease.fast / Lease.slow)
+  local expires_in_ms = math.ceil(wanted_ms * Lease.fast / Lease.slow) -- inlines Lease.redis_ms
   -- A lease that is the longest so far also ends last.
   local left_ms = wanted_ms ~= longest_ms and redis.call("PTTL", KEYS.hold) or 0
   local lease_ms = wanted_ms + 0
@@ -65,52 +66,63 @@ if is_plain and longest_ms - wanted_ms >= 0 and token - CounterLoss.first_count(
   return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
 end
 
+-- The general path checks all holds, and then renews them.
 local late = TimeBound.refusal(ARGV.latest_ms)
 if late then
   return late
 end
-local tokens, now_ms = MultiLock.tokens_from(ARGV.tokens), nil
+local tokens = MultiLock.tokens_from(ARGV.tokens)
 local is_proven = Tokens.is_proven(ARGV.proven, ARGV.fence)
 local refusal = not is_proven and Tokens.refuse_unproven(math.min(unpack(tokens)), ARGV.fence, KEYS.tokens)
 if refusal then
   return refusal
 end
 local locks = MultiLock.locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold)
-local owns, codes, is_lost, exceeded_ms = {}, {}, false, nil
+local own_holds, codes = {}, {}
+local is_lost = false
+local shortest_left_ms = math.huge -- of the remaining hold times
+local now_ms -- stays nil for plain exclusive holds, which need no clock
 for number, lock in ipairs(locks) do
   local own = Hold.find(lock, owner)
-  if not own or not Hold.has_token(own, tokens[number]) then
-    codes[number], is_lost = LOCK_LOST, true
-  else
-    -- A plain exclusive hold needs no clock.
-    now_ms = now_ms or own.now_ms or own.details and Clock.now_ms()
+  if own and Hold.has_token(own, tokens[number]) then
+    now_ms = now_ms or own.now_ms
+    if own.details and not now_ms then
+      now_ms = Clock.now_ms()
+    end
     local left_ms = Lease.hold_left(own.details, now_ms)
+    if left_ms < shortest_left_ms then
+      shortest_left_ms = left_ms
+    end
     codes[number] = left_ms < Limits.lease_ms_min and LOCK_HOLD_EXCEEDED or OK
-    exceeded_ms = left_ms < Limits.lease_ms_min and math.min(exceeded_ms or left_ms, left_ms) or exceeded_ms
+    own_holds[number] = own
+  else
+    codes[number] = LOCK_LOST
+    is_lost = true
   end
-  owns[number] = own
 end
 if is_lost then
   return { LOCK_LOST, unpack(codes) }
 end
-if exceeded_ms and not first_outcome then
-  return { LOCK_HOLD_EXCEEDED, math.max(0, exceeded_ms), unpack(codes) }
+if shortest_left_ms < Limits.lease_ms_min and not first_outcome then
+  return { LOCK_HOLD_EXCEEDED, math.max(0, shortest_left_ms), unpack(codes) }
 end
 
 Memory.ignore_maxmemory(KEYS.tokens)
+if first_outcome then
+  -- A repeat only reports what is left of the leases.
+  for number, own in ipairs(own_holds) do
+    own.expires_in_ms = Lease.left_ms(locks[number], own)
+  end
+  return Grant.reply_of_holds(own_holds, now_ms)
+end
 for number, lock in ipairs(locks) do
-  local own = owns[number]
+  local own = own_holds[number]
   local held_ttl_ms = tonumber(own.ttl_ms)
-  if first_outcome then
-    own.expires_in_ms = Lease.left_ms(lock, own)
-  else
-    Lease.extend(lock, own, tonumber(ARGV.ttl_ms) or held_ttl_ms, now_ms)
-    ChangeHold.write(lock, owner, own)
-    if own.ttl_ms ~= held_ttl_ms then
-      local lease_ms = Lease.client_ms(own.expires_in_ms)
-      Events.record(KEYS.lock_events, "renewed", lock.hold, owner, own.token, own.mode, "ttl_ms", lease_ms)
-    end
+  Lease.extend(lock, own, tonumber(ARGV.ttl_ms) or held_ttl_ms, now_ms)
+  ChangeHold.write(lock, owner, own)
+  if own.ttl_ms ~= held_ttl_ms then
+    local lease_ms = Lease.client_ms(own.expires_in_ms)
+    Events.record(KEYS.lock_events, "renewed", lock.hold, owner, own.token, own.mode, "ttl_ms", lease_ms)
   end
 end
-local reply = Grant.reply_of_holds(owns, now_ms)
-return first_outcome and reply or Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
+return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, Grant.reply_of_holds(own_holds, now_ms))

@@ -47,8 +47,12 @@ local begins_in_ms = Tokens.grants_begin_in_ms(counter, ARGV.highest_token)
 if not begins_in_ms then
   return { FENCE_MISSING }
 end
-local lock, owner, waiter, now_ms = KEYS.wait_queue, ARGV.owner, ARGV.waiter, Clock.now_ms()
+local lock = KEYS.wait_queue
+local owner, waiter = ARGV.owner, ARGV.waiter
+local now_ms = Clock.now_ms()
 local own = Hold.find(lock, owner)
+
+-- A repeat of a request that has succeeded reports the hold as it is now.
 if first_outcome then
   local token = Grant.token_in(first_outcome, 1)
   refusal = Tokens.refuse_unproven(token, ARGV.fence, KEYS.tokens)
@@ -64,6 +68,8 @@ if first_outcome then
   own.expires_in_ms = Lease.left_ms(lock, own)
   return Grant.reply_of_holds({ own }, now_ms)
 end
+
+-- Checks that the owner has a shared hold that may be upgraded. The request has a `place` if it already waits.
 local place = redis.call("HGET", lock.waiter_info, waiter)
 if place then
   local _, _, _, _, fingerprint = WaitQueue.parse_waiter(place)
@@ -103,23 +109,24 @@ if begins_in_ms > 0 then
 end
 
 Memory.ignore_maxmemory(KEYS.tokens)
-local others = Hold.state_of(lock, now_ms).live - 1
-local first = redis.call("ZRANGE", lock.waiters, 0, 0, "WITHSCORES")
-local first_waiter, first_place = first[1], first[2]
-if others > 0 and first_waiter and first_waiter ~= waiter then
-  local whose, mode, _, _, _, other = WaitQueue.parse_waiter(redis.call("HGET", lock.waiter_info, first_waiter))
-  if mode == "upgrade" and tonumber(redis.call("ZSCORE", lock.sessions, whose) or 0) > now_ms then
-    return { LOCK_DEADLOCK, other }
+local has_other_holders = Hold.state_of(lock, now_ms).live > 1
+if has_other_holders then
+  -- The upgrade is refused for now. It may wait at the head of the queue, unless another upgrade waits there.
+  local head = redis.call("ZRANGE", lock.waiters, 0, 0, "WITHSCORES")
+  local head_waiter, head_score = head[1], head[2]
+  if head_waiter and head_waiter ~= waiter then
+    local head_session, head_mode, _, _, _, head_owner = WaitQueue.parse_waiter(redis.call("HGET", lock.waiter_info, head_waiter))
+    if head_mode == "upgrade" and tonumber(redis.call("ZSCORE", lock.sessions, head_session) or 0) > now_ms then
+      return { LOCK_DEADLOCK, head_owner }
+    end
   end
-end
-if others > 0 then
   if ARGV.wait_ms ~= "0" then
     local session, session_ms = ARGV.session, tonumber(ARGV.session_ms)
     WaitQueue.forget_notice(lock, waiter)
     WaitQueue.keep_session(lock, session, session_ms, now_ms)
     if not place then
-      if first_place then
-        redis.call("ZADD", lock.waiters, first_place - 1, waiter)
+      if head_score then
+        redis.call("ZADD", lock.waiters, head_score - 1, waiter)
       else
         WaitQueue.join(lock, waiter)
       end
@@ -130,6 +137,7 @@ if others > 0 then
   return DescribeHolders.refusal(lock, 1, now_ms)
 end
 
+-- The owner is the only holder, so its hold becomes exclusive.
 WaitQueue.forget_notice(lock, waiter)
 if place then
   WaitQueue.leave(lock, waiter, "upgrade")
@@ -137,7 +145,8 @@ end
 Events.record(KEYS.lock_events, "released", lock.hold, owner, own.token, "shared")
 Lease.extend(lock, own, tonumber(ARGV.ttl_ms) or tonumber(own.ttl_ms), now_ms)
 own.first_token = own.first_token or own.token
-own.mode, own.token = "exclusive", Tokens.issue(lock.tokens)
+own.token = Tokens.issue(lock.tokens)
+own.mode = "exclusive"
 ChangeHold.write(lock, owner, own)
 local lease_ms = Lease.client_ms(own.expires_in_ms)
 Events.record(KEYS.lock_events, "granted", lock.hold, owner, own.token, "exclusive", "ttl_ms", lease_ms)

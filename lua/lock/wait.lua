@@ -49,10 +49,9 @@ end
 Memory.ignore_maxmemory_if_short(KEYS.tokens, ARGV.ttl_ms)
 
 -- The fast paths for one plain lock: the request takes it in its turn, or joins the queue. They precede the functions that the
--- other cases need, because defining those costs more than a whole fast path. The counter is compared as in
--- lock.acquire, as a string; in a quarantine it is longer.
-local is_plain = not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
-is_plain = is_plain and counter and #counter == #ARGV.highest_token and counter > ARGV.highest_token
+-- other cases need, because defining those costs more than a whole fast path.
+local may_grant = counter and #counter == #ARGV.highest_token and counter > ARGV.highest_token -- inlines PlainGrant.may_grant
+local is_plain = may_grant and not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
 if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0 then
   local lock = KEYS.wait_queue
   local waiter = ARGV.waiter
@@ -64,15 +63,17 @@ if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_ev
     local _, _, _, turn_ends_at, fingerprint = WaitQueue.parse_waiter(place)
     if not hold and fingerprint == ARGV.fingerprint and turn_ends_at - now_ms > 0 then
       PlainTurns.take(lock, waiter, ARGV.owner, counter, ARGV.ttl_ms, now_ms, ARGV.wake_channel)
-      local reply = { OK, counter + 0, ARGV.ttl_ms + 0, "" }
+      local reply = { OK, counter + 0, ARGV.ttl_ms + 0, Grant.about_plain }
       return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply, ARGV.caller)
     end
   elseif waiters_ahead < Limits.lock_waiters_max then
     WaitQueue.keep_session(lock, ARGV.session, ARGV.session_ms, now_ms)
     -- When the exclusive hold or the other request's turn ends. Any other state needs the general path.
-    local ends_at = hold and string.sub(hold, 1, 1) == Hold.exclusive_prefix and now_ms + math.max(redis.call("PTTL", lock.hold), 1)
+    local ends_at
     if not hold then
       ends_at = PlainTurns.give(lock, now_ms, ARGV.wake_channel)
+    elseif string.sub(hold, 1, 1) == Hold.exclusive_prefix then
+      ends_at = now_ms + math.max(redis.call("PTTL", lock.hold), 1)
     end
     if ends_at then
       WaitQueue.forget_notice(lock, waiter)
@@ -112,7 +113,10 @@ for number, lock in ipairs(locks) do
       return { REQUEST_ID_REUSED }
     end
     place_count = place_count + 1
-    has_all_turns = has_all_turns and tonumber(turn_ends_at) > now_ms
+    if has_all_turns then
+      local has_turn = tonumber(turn_ends_at) > now_ms
+      has_all_turns = has_turn and Grant.try_make_room(lock, Hold.state_of(lock, now_ms), mode, options.permits, owner, now_ms)
+    end
   else
     has_all_turns = false
     if not full_number and redis.call("ZCARD", lock.waiters) >= Limits.lock_waiters_max then
@@ -123,57 +127,59 @@ for number, lock in ipairs(locks) do
       return { LIMIT_MISMATCH, limit }
     end
   end
-  has_all_turns = has_all_turns and Grant.has_room_for(lock, Hold.state_of(lock, now_ms), mode, options.permits, owner, now_ms)
 end
 if full_number then
   return { LOCK_WAITERS_FULL, full_number }
 end
 
--- Joins the queues, or stays in them. The request waits, unless a hand-over now gives it the turn in every queue.
 if not has_all_turns then
+  -- Joins the queues, or stays in them. A request that lost its place in one queue goes to the end of all its queues. Otherwise
+  -- two requests could wait for each other.
+  local must_join = place_count < #locks
   local session_ms = tonumber(ARGV.session_ms)
-  local turn_count = 0
-  local ends_at = {} -- by the number of the lock: until when it blocks the request; false if it is the request's turn
   local behind = {} -- by the number of the lock, as in the reply
-  local function write_place(lock, turn_ends_at)
-    WaitQueue.write_waiter(lock, waiter, session, mode, options.permits, turn_ends_at, ARGV.fingerprint, owner)
-  end
   WaitQueue.keep_session(locks[1], session, session_ms, now_ms)
   for number, lock in ipairs(locks) do
     WaitQueue.forget_notice(lock, waiter)
-    -- A request that lost its place in one queue goes to the end of all its queues. Otherwise two requests could wait for each
-    -- other.
-    behind[number] = place_count < #locks and WaitQueue.join(lock, waiter) or ""
+    if must_join then
+      behind[number] = WaitQueue.join(lock, waiter)
+    end
     if place_count == 0 and mode == "semaphore" then
       WaitQueue.count_semaphore_waiter(lock, options.limit)
     end
-    write_place(lock, WaitQueue.not_notified)
+    WaitQueue.write_waiter(lock, waiter, session, mode, options.permits, WaitQueue.not_notified, ARGV.fingerprint, owner)
     WaitQueue.keep(lock, session_ms + ARGV.wait_ms)
   end
+
+  -- A hand-over may give the request its turn at once, except in a quarantine.
+  local blocked_until = {} -- by the number of each lock at which it is not the request's turn
   for number, lock in ipairs(locks) do
-    local sooner_at, has_turn_here, _
+    local _, sooner_at, has_turn
     if begins_in_ms == 0 then
-      _, sooner_at, has_turn_here = Turns.hand_over(lock, now_ms, wake_channel, waiter)
+      _, sooner_at, has_turn = Turns.hand_over(lock, now_ms, wake_channel, waiter)
     end
-    if has_turn_here then
-      turn_count = turn_count + 1
-      ends_at[number] = false
-    else
-      ends_at[number] = math.max(sooner_at or Hold.held_until(lock, now_ms), now_ms + math.max(begins_in_ms, 1))
+    if not has_turn then
+      local earliest_at = now_ms + math.max(begins_in_ms, 1)
+      blocked_until[number] = math.max(sooner_at or Hold.held_until(lock, now_ms), earliest_at)
     end
   end
-  if turn_count < #locks then
+
+  -- If any lock blocks the request, it waits, and keeps its turns at the others.
+  if next(blocked_until) then
     local reply = { LOCK_HELD }
     for number, lock in ipairs(locks) do
-      if ends_at[number] then
-        Turns.record_next_check(lock, ends_at[number])
+      local left_ms = 0
+      if blocked_until[number] then
+        left_ms = blocked_until[number] - now_ms
+        Turns.record_next_check(lock, blocked_until[number])
       else
-        write_place(lock, WaitQueue.has_responded)
+        WaitQueue.write_waiter(lock, waiter, session, mode, options.permits, WaitQueue.has_responded, ARGV.fingerprint, owner)
         Turns.wake_if_sooner(lock, wake_channel, now_ms + session_ms)
       end
-      reply[#reply + 1] = redis.call("ZRANK", lock.waiters, waiter) + 1
-      reply[#reply + 1] = ends_at[number] and ends_at[number] - now_ms or 0
-      reply[#reply + 1] = behind[number]
+      local position = redis.call("ZRANK", lock.waiters, waiter) + 1
+      reply[#reply + 1] = position
+      reply[#reply + 1] = left_ms
+      reply[#reply + 1] = behind[number] or ""
     end
     return reply
   end

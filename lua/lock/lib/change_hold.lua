@@ -6,6 +6,9 @@ local Hold = require("lock.lib.hold")
 
 local ChangeHold = {}
 
+-- How many ended holds a call removes in passing, and how many if it needs their permits.
+local cleared_holds_max, reclaimed_holds_max = 100, 1000
+
 local function keep_guard(lock)
   local now_ms = Clock.now_ms()
   EvictionGuard.write(lock, Hold.last_hold_ends_at(lock, now_ms), now_ms)
@@ -14,7 +17,8 @@ end
 -- Removes at most `most` ended holds of a shared lock or a semaphore. Returns the number of permits that this frees. Each
 -- permit is counted once, because its record is removed with it.
 local function clear_ended(lock, now_ms, most)
-  local ended, permits = redis.call("ZRANGEBYSCORE", lock.readers, "-inf", now_ms, "LIMIT", 0, most), 0
+  local ended = redis.call("ZRANGEBYSCORE", lock.readers, "-inf", now_ms, "LIMIT", 0, most)
+  local permits = 0
   for _, gone in ipairs(ended) do
     local record = redis.call("HGET", lock.reader_holds, gone) or ""
     permits = permits + (string.match(record, Hold.record_permits_pattern) or 0)
@@ -24,13 +28,13 @@ local function clear_ended(lock, now_ms, most)
   return permits
 end
 
--- Whether this many permits are free, given the result of Hold.state_of; always true unless a semaphore is held. If too few are
--- free, this function writes: it removes up to 1000 ended holds.
+-- Removes ended holds of a semaphore if fewer than `permits` are free, and updates `state`, the result of Hold.state_of. Returns
+-- whether that many are free now; always true unless a semaphore is held.
 function ChangeHold.reclaim_permits(lock, state, permits, now_ms)
   if state.mode ~= "semaphore" or state.limit - state.taken >= permits then
     return true
   end
-  local freed = clear_ended(lock, now_ms, 1000)
+  local freed = clear_ended(lock, now_ms, reclaimed_holds_max)
   if freed > 0 then
     state.taken = state.taken - freed
     redis.call("SET", lock.hold, Hold.semaphore_prefix .. state.taken .. " " .. state.limit .. Hold.without_details, "KEEPTTL")
@@ -76,6 +80,26 @@ local function end_with_last_reader(lock)
   redis.call("PEXPIREAT", lock.reader_holds, last)
 end
 
+-- Writes the key `hold` of a semaphore, in which the permits of `own` replace those that its owner had. `before`: the key's value.
+local function write_permit_count(lock, owner, own, before)
+  local mode, taken, limit
+  if before then
+    mode, taken, limit = Hold.parse(before)
+  end
+  local is_same_semaphore = mode == "semaphore" and tonumber(limit) == own.limit
+  local live = is_same_semaphore and redis.call("ZCOUNT", lock.readers, "(" .. own.now_ms, "+inf") or 0
+  if live == 0 then
+    redis.call("UNLINK", lock.readers, lock.reader_holds)
+    taken = 0
+  elseif live < tonumber(taken) then -- with as many live holds as permits taken, none has ended
+    taken = taken - clear_ended(lock, own.now_ms, cleared_holds_max)
+  end
+  local record = redis.call("HGET", lock.reader_holds, owner) or ""
+  local permits_before = string.match(record, Hold.record_permits_pattern) or 0
+  taken = taken - permits_before + own.details.permits
+  redis.call("SET", lock.hold, Hold.semaphore_prefix .. taken .. " " .. own.limit .. Hold.without_details)
+end
+
 -- Gives a lock to an owner, or changes the owner's hold. `own` is a table from Hold.find, with expires_in_ms (until Redis ends
 -- the hold) and now_ms, and the limit of a semaphore. The caller has checked that there is room. So holds in another mode or
 -- with another limit have ended, and are removed.
@@ -83,34 +107,18 @@ function ChangeHold.write(lock, owner, own)
   if own.mode == "exclusive" then
     return write_exclusive(lock, owner, own)
   end
-  local before, mode, taken, limit = redis.call("GET", lock.hold), nil, nil, nil
-  if before then
-    mode, taken, limit = Hold.parse(before)
-  end
-  local is_semaphore, is_over = own.mode == "semaphore", mode ~= own.mode
-  if is_semaphore and not is_over then
-    local live = redis.call("ZCOUNT", lock.readers, "(" .. own.now_ms, "+inf")
-    is_over = tonumber(limit) ~= own.limit or live == 0
-    -- With as many live holds as permits taken, none has ended.
-    if not is_over and live < tonumber(taken) then
-      taken = taken - clear_ended(lock, own.now_ms, 100)
-    end
-  end
-  if is_over then
-    redis.call("UNLINK", lock.readers, lock.reader_holds)
-    mode, taken = nil, 0
-  end
-  if is_semaphore then
-    local record = redis.call("HGET", lock.reader_holds, owner) or ""
-    taken = taken - (string.match(record, Hold.record_permits_pattern) or 0) + own.details.permits
-    redis.call("SET", lock.hold, Hold.semaphore_prefix .. taken .. " " .. own.limit .. Hold.without_details)
-  elseif mode then
-    clear_ended(lock, own.now_ms, 100)
+  local before = redis.call("GET", lock.hold)
+  if own.mode == "semaphore" then -- rare
+    write_permit_count(lock, owner, own, before)
+  elseif before and Hold.parse(before) == own.mode then
+    clear_ended(lock, own.now_ms, cleared_holds_max)
   else
+    redis.call("UNLINK", lock.readers, lock.reader_holds)
     redis.call("SET", lock.hold, Hold.shared_value)
   end
-  local is_first = redis.call("HSET", lock.reader_holds, owner, Hold.format_record(own.token, own.ttl_ms, own.details)) == 1
-  if not is_first and not own.ends_at then
+  local had_record = redis.call("HSET", lock.reader_holds, owner, Hold.format_record(own.token, own.ttl_ms, own.details)) == 0
+  local is_new_hold = not own.ends_at
+  if had_record and is_new_hold then
     -- These fields belong to an earlier hold whose lease ended.
     redis.call("HDEL", lock.reader_holds, Hold.first_token_of .. owner, Hold.exits_of .. owner)
   end
@@ -150,8 +158,12 @@ end
 function ChangeHold.release_once(lock, owner, own, fingerprint)
   local holds = own.details and own.details.holds or 0
   if holds > 1 then
-    own.details.holds, own.exits, own.last_release = holds - 1, (own.exits or 0) + 1, fingerprint or own.last_release or ""
-    own.first_token = own.first_token or fingerprint and own.token
+    own.details.holds = holds - 1
+    own.exits = (own.exits or 0) + 1
+    own.last_release = fingerprint or own.last_release or ""
+    if fingerprint and not own.first_token then
+      own.first_token = own.token -- see Hold.is_known_to_owner
+    end
     redis.call("HSET", lock.reader_holds, owner, Hold.format_record(own.token, own.ttl_ms, own.details))
     write_fields(lock, owner, own)
     return holds - 1

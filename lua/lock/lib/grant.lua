@@ -20,6 +20,9 @@ local Grant = {}
 local values_per_lock, token_offset, about_offset = 3, 1, 3
 -- In a reply, this takes the place of ttl_ms.
 local lease_is_over = -1
+-- The `about` of a plain exclusive hold, and what follows the mode in that of any other hold without details.
+Grant.about_plain = ""
+local about_without_details = " 0 0 0 0 0,0,"
 
 -- Further options of an acquire, besides mode and lease, in one argument; empty for a plain lock:
 --   <reentrant> <permits> <limit> <max_hold_ms> <metadata>
@@ -29,9 +32,13 @@ function Grant.parse_options(text)
     return { is_plain = true, permits = 0, limit = 0 }
   end
   local reentrant, permits, limit, max_hold_ms, metadata = string.match(text, "^(%d) (%d+) (%d+) (%d+) (.*)$")
-  local options = { is_reentrant = reentrant == "1", permits = tonumber(permits), limit = tonumber(limit) }
-  options.max_hold_ms, options.metadata = tonumber(max_hold_ms), metadata
-  return options
+  return {
+    is_reentrant = reentrant == "1",
+    permits = tonumber(permits),
+    limit = tonumber(limit),
+    max_hold_ms = tonumber(max_hold_ms),
+    metadata = metadata,
+  }
 end
 
 -- The details of a hold that is granted with these options (see lock/lib/hold); nothing for a plain hold.
@@ -48,13 +55,14 @@ local function new_details(options, now_ms)
   }
 end
 
--- Whether the lock has room for one more holder, given the result of Hold.state_of. If not, also returns when the blocking hold
--- ends, or may end, unless that is the last hold to end. Waiting requests are not considered.
-function Grant.has_room_for(lock, state, mode, permits, owner, now_ms)
+-- Makes room for one more holder if ended holds of a semaphore are in the way, and returns whether the lock has room. If not, also
+-- returns when the blocking hold ends, or may end, unless that is the last hold to end. `state`: the result of Hold.state_of.
+-- Waiting requests are not considered.
+function Grant.try_make_room(lock, state, mode, permits, owner, now_ms)
   if not state.mode then
     return true
   end
-  if state.mode ~= mode or mode == "exclusive" or mode == "shared" and state.live >= Limits.lock_holders_max then
+  if state.mode ~= mode or mode == "exclusive" or (mode == "shared" and state.live >= Limits.lock_holders_max) then
     return false
   end
   local own_ends_at = Hold.ends_of_reader(lock, owner)
@@ -84,12 +92,17 @@ function Grant.reply_of_holds(own_holds, now_ms)
   local values = {}
   for _, own in ipairs(own_holds) do
     local details = own.details
-    local about = own.mode == "exclusive" and "" or own.mode .. " 0 0 0 0 0,0,"
+    local about = Grant.about_plain
     if details or own.first_token then
+      local holds = details and details.holds or 0
+      local permits = details and details.permits or 0
+      local hold_left_ms = Lease.hold_left_reply(details, now_ms)
       about = string.format(
-        "%s %d %d %d %.0f %s,%d,%s", own.mode, details and details.holds or 0, details and details.permits or 0, own.limit or 0,
-        Lease.hold_left_reply(details, now_ms), own.first_token or "0", own.exits or 0, own.last_release or ""
+        "%s %d %d %d %.0f %s,%d,%s",
+        own.mode, holds, permits, own.limit or 0, hold_left_ms, own.first_token or "0", own.exits or 0, own.last_release or ""
       )
+    elseif own.mode ~= "exclusive" then
+      about = own.mode .. about_without_details
     end
     values[#values + 1] = tonumber(own.token)
     values[#values + 1] = own.expires_in_ms > 1 and Lease.client_ms(own.expires_in_ms) or lease_is_over

@@ -76,8 +76,13 @@ function Hold.parse_record(record)
   if not token then
     return string.match(record, "^(%d+) (%d+)$")
   end
-  local details = { holds = tonumber(holds), permits = tonumber(permits), granted_at = tonumber(granted_at) }
-  details.max_hold_ms, details.metadata = tonumber(max_hold_ms), metadata
+  local details = {
+    holds = tonumber(holds),
+    permits = tonumber(permits),
+    granted_at = tonumber(granted_at),
+    max_hold_ms = tonumber(max_hold_ms),
+    metadata = metadata,
+  }
   return token, ttl_ms, details
 end
 
@@ -94,9 +99,14 @@ function Hold.ends_of_reader(lock, owner)
   return tonumber(redis.call("ZSCORE", lock.readers, owner) or 0)
 end
 
--- The current hold of an owner: nothing, or a table with mode, token, ttl_ms (of its lease) and details. It has first_token if
--- the hold was upgraded or released once, exits and last_release in the latter case, and was_exclusive if it is exclusive. Other
--- holds have ends_at and now_ms, and those of a semaphore taken and limit. ChangeHold.write takes the table.
+-- The current hold of an owner: nothing, or a table that ChangeHold.write takes. Its fields:
+--   mode, token, ttl_ms        always
+--   details                    if it has any
+--   first_token                if it was upgraded, or released once
+--   exits, last_release        if it was released once
+--   was_exclusive, has_record  if it is exclusive; has_record: it has fields in reader_holds
+--   ends_at, now_ms            if it is not exclusive
+--   taken, limit               of a semaphore
 function Hold.find(lock, owner)
   local hold = redis.call("GET", lock.hold)
   if not hold then
@@ -133,8 +143,10 @@ end
 -- Whether this is the token of the hold that Hold.find returned, or one that it had before an upgrade. Its owner may not know the
 -- new token yet. The tokens of the owner's earlier and later holds are outside of this range.
 function Hold.has_token(own, token)
-  local number = tonumber(token)
-  return own.token == token or own.first_token and own.first_token - number <= 0 and number - own.token < 0
+  if own.token == token then
+    return true
+  end
+  return own.first_token and tonumber(own.first_token) <= tonumber(token) and tonumber(token) < tonumber(own.token)
 end
 
 -- The state of a lock: mode (nil when it is free) and live, the number of holders; of a semaphore also taken and limit, in

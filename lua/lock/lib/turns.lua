@@ -9,6 +9,9 @@ local WaitQueue = require("lock.lib.wait_queue")
 
 local Turns = {}
 
+-- How many requests one hand-over may count as holders, notify, and remove.
+local turns_max, notified_max, removed_max = 1000, 100, 1000
+
 -- Whether the shared holder that waits for an upgrade is the last one; if not, also returns when it may be. True also when
 -- there is no shared hold left to upgrade: the node learns that from its next call.
 local function is_last_reader(lock, state, owner, now_ms)
@@ -28,7 +31,8 @@ local function reserve_capacity(lock, state, mode, permits)
     redis.call("UNLINK", lock.hold, lock.readers, lock.reader_holds) -- holds that ended
     state.taken, state.limit = 0, WaitQueue.waiting_limit(lock)
   end
-  state.mode, state.live = mode == "upgrade" and "exclusive" or mode, state.live + 1
+  state.mode = mode == "upgrade" and "exclusive" or mode
+  state.live = state.live + 1
   state.reserved = (state.reserved or 0) + permits
 end
 
@@ -37,21 +41,25 @@ end
 -- starves: no reader passes a waiting writer, and no request for few permits passes one for many. Requests whose session ended,
 -- or that did not respond in time, are removed. `requester`: the waiting request that made this call, if any; it needs no notice.
 -- Returns three values: how many requests were notified; when to check again, if that is before the last hold ends; whether it
--- is the turn of `requester`. One call notifies at most 100 requests and removes at most 1000.
+-- is the turn of `requester`.
 function Turns.hand_over(lock, now_ms, wake_channel, requester)
-  local state, at, notified, removed, sooner_at = Hold.state_of(lock, now_ms), 0, 0, 0, nil
-  while state.mode ~= "exclusive" and at < 1000 do
-    local waiter = redis.call("ZRANGE", lock.waiters, at, at)[1]
+  local state = Hold.state_of(lock, now_ms)
+  local rank = 0 -- of the next request; all before it have a turn
+  local notified, removed = 0, 0
+  local sooner_at
+  while state.mode ~= "exclusive" and rank < turns_max do
+    local waiter = redis.call("ZRANGE", lock.waiters, rank, rank)[1]
     if not waiter then
       break
     end
-    if notified == 100 or removed == 1000 then
+    if notified == notified_max or removed == removed_max then
       sooner_at = now_ms -- there is more to do: check again at once
       break
     end
     -- If somebody deleted the record of a request, it counts as one of a session that does not exist, and is removed.
     local info = redis.call("HGET", lock.waiter_info, waiter) or WaitQueue.evicted_waiter
     local session, mode, permits, turn_ends_at, fingerprint, owner = WaitQueue.parse_waiter(info)
+    -- A request loses its place when its session ends, or a turn to which it has not responded.
     local ends_at = tonumber(redis.call("ZSCORE", lock.sessions, session) or 0)
     if turn_ends_at ~= WaitQueue.not_notified and turn_ends_at ~= WaitQueue.has_responded then
       ends_at = math.min(ends_at, tonumber(turn_ends_at))
@@ -64,7 +72,7 @@ function Turns.hand_over(lock, now_ms, wake_channel, requester)
       if mode == "upgrade" then
         has_room, room_at = is_last_reader(lock, state, owner, now_ms)
       else
-        has_room, room_at = Grant.has_room_for(lock, state, mode, permits + (state.reserved or 0), owner, now_ms)
+        has_room, room_at = Grant.try_make_room(lock, state, mode, permits + (state.reserved or 0), owner, now_ms)
       end
       if not has_room then
         sooner_at = sooner_at or room_at
@@ -81,7 +89,7 @@ function Turns.hand_over(lock, now_ms, wake_channel, requester)
       end
       sooner_at = math.min(sooner_at or ends_at, ends_at)
       reserve_capacity(lock, state, mode, permits)
-      at = at + 1
+      rank = rank + 1
     end
   end
   if removed > 0 then
@@ -124,7 +132,8 @@ function Turns.pass_on(lock, ended_mode, fence, wake_channel)
   end
   local now_ms = Clock.now_ms()
   local notified, sooner_at = Turns.hand_over(lock, now_ms, wake_channel)
-  if sooner_at == now_ms or notified == 0 and ended_mode ~= "semaphore" then
+  local is_unfinished = sooner_at == now_ms
+  if is_unfinished or (notified == 0 and ended_mode ~= "semaphore") then
     Turns.wake_if_sooner(lock, wake_channel, sooner_at or Hold.held_until(lock, now_ms))
   end
 end

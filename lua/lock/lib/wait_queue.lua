@@ -31,8 +31,9 @@ function WaitQueue.parse_waiter(info)
   return string.match(info, "^(%x+) (%l+) (%d+) (%d+) (%S*) (.*)$")
 end
 
-function WaitQueue.write_waiter(lock, waiter, ...)
-  redis.call("HSET", lock.waiter_info, waiter, table.concat({ ... }, " "))
+function WaitQueue.write_waiter(lock, waiter, session, mode, permits, turn_ends_at, fingerprint, owner)
+  local info = session .. " " .. mode .. " " .. permits .. " " .. turn_ends_at .. " " .. fingerprint .. " " .. owner
+  redis.call("HSET", lock.waiter_info, waiter, info)
 end
 
 -- The limit and the number of the waiting requests for a semaphore. While they wait, the semaphore keeps this limit.
@@ -97,7 +98,8 @@ end
 -- lock.end_deadlocked_wait).
 function WaitQueue.parse_notice(field, notice)
   local waiter, hold = string.match(field, "^(%S+) (.*)$")
-  return waiter, hold, string.match(notice, "^(%d+) (%x+) (%S*)$")
+  local turn_ends_at, session, why = string.match(notice, "^(%d+) (%x+) (%S*)$")
+  return waiter, hold, turn_ends_at, session, why
 end
 
 -- Notifies the node of a waiting request that it is the request's turn, or why the wait was ended.
