@@ -24,15 +24,12 @@ local Memory = require("lib.memory")
 local Limits = require("limits")
 local Hold = require("lock.lib.hold")
 
-Memory.ignore_maxmemory(KEYS.fence)
-local keys_per_hold, args_per_hold, holds_max = 3, 4, 200
-local count, holders_read = math.min((#KEYS - FIRST.hold + 1) / keys_per_hold, holds_max), 0
-local is_guarded = ARGV.guard == "1"
-local is_plain = not is_guarded and redis.call("EXISTS", KEYS.ended_holds, KEYS.lock_events) == 0
-local history = { events = KEYS.lock_events }
+local holds_max = 200
+local keys_per_hold, args_per_hold = 3, 4
 
--- The common case: Redis has nothing of the lock, or this very hold. Returns false in all other cases.
-local function restore_plain(key, value, left_ms)
+-- The fast path: restores a plain hold if Redis has nothing of its lock, or this very hold. Returns whether it did.
+local function try_restore_plain(key, owner, grant, left_ms)
+  local value = Hold.exclusive_prefix .. grant .. Hold.without_details .. owner
   if redis.call("SET", key, value, "NX", "PX", left_ms) then
     return true
   end
@@ -45,15 +42,38 @@ local function restore_plain(key, value, left_ms)
   return true
 end
 
+Memory.ignore_maxmemory(KEYS.fence)
+local is_guarded = ARGV.guard == "1"
+-- The fast path neither guards holds nor records events.
+local allows_fast_path = not is_guarded and redis.call("EXISTS", KEYS.ended_holds, KEYS.lock_events) == 0
+local history = { events = KEYS.lock_events }
+local sent_count = (#KEYS - FIRST.hold + 1) / keys_per_hold
+local count = math.min(sent_count, holds_max)
+local holders_read = 0
+
 for index = 0, count - 1 do
-  local key_at, at = FIRST.hold + keys_per_hold * index, FIRST.owner + args_per_hold * index
-  local owner, grant, left_ms, details = ARGV[at], ARGV[at + 1], ARGV[at + 2], ARGV[at + 3]
-  local is_done = is_plain and details == "" and left_ms ~= "0"
-    and restore_plain(KEYS[key_at], Hold.exclusive_prefix .. grant .. Hold.without_details .. owner, left_ms)
-  if not is_done then
-    local lock = { hold = KEYS[key_at], readers = KEYS[key_at + 1], reader_holds = KEYS[key_at + 2] }
-    lock.ended_holds, lock.is_guarded = KEYS.ended_holds, is_guarded
-    holders_read = holders_read + MergeHold.merge(lock, MergeHold.parse_known(owner, grant, left_ms, details), history)
+  local key_offset, arg_offset = keys_per_hold * index, args_per_hold * index
+  local hold_key = KEYS[FIRST.hold + key_offset]
+  local owner = ARGV[FIRST.owner + arg_offset]
+  local grant = ARGV[FIRST.grant + arg_offset]
+  local left_ms = ARGV[FIRST.left_ms + arg_offset]
+  local details = ARGV[FIRST.details + arg_offset]
+
+  local is_restored = false
+  if allows_fast_path and details == "" and left_ms ~= "0" then
+    is_restored = try_restore_plain(hold_key, owner, grant, left_ms)
+  end
+  if not is_restored then
+    local lock = {
+      hold = hold_key,
+      readers = KEYS[FIRST.readers + key_offset],
+      reader_holds = KEYS[FIRST.reader_holds + key_offset],
+      ended_holds = KEYS.ended_holds,
+      is_guarded = is_guarded,
+    }
+    local known = MergeHold.parse_known(owner, grant, left_ms, details)
+    local conflicting_holders = MergeHold.merge(lock, known, history)
+    holders_read = holders_read + conflicting_holders
     if holders_read >= Limits.lock_holders_max then
       return { OK, index + 1 }
     end

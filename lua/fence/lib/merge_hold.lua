@@ -1,4 +1,7 @@
--- Merges what the nodes remember of one hold into Redis. `known` is a table with the values of one item of fence.restore_hold.
+-- Merges what the nodes remember of one hold into Redis. The functions work with three versions of the hold:
+--   known   what the nodes remember, from MergeHold.parse_known
+--   stored  what Redis has for the same owner, from Hold.find; nil if it has nothing. It may have another token
+--   hold    the result of the merge, for ChangeHold.write
 local RecordedReleases = require("fence.lib.recorded_releases")
 local Clock = require("lib.clock")
 local Limits = require("limits")
@@ -13,50 +16,106 @@ local MergeHold = {}
 -- If Redis has this much less hold time left than the nodes, its clock has jumped forwards since the grant.
 local jump_ms_min = 500
 
-function MergeHold.parse_known(owner, grant, left_ms, text)
+-- What an empty argument `details` stands for.
+local plain_details = "exclusive 0 0 0 0 0 0 "
+
+-- Parses one item of fence.restore_hold, whose header explains the fields.
+function MergeHold.parse_known(owner, grant, left_ms, details)
   local token, ttl_ms = string.match(grant, "^(%d+) (%d+)$")
   local mode, entries, exits, permits, limit, hold_left_ms, first_token, last_release =
-    string.match(text == "" and "exclusive 0 0 0 0 0 0 " or text, "^(%l*) (%d+) (%d+) (%d+) (%d+) (%d+) (%d+) (.*)$")
-  local known = { mode = mode, entries = tonumber(entries), exits = tonumber(exits), last_release = last_release }
-  known.owner, known.token, known.ttl_ms, known.left_ms = owner, token, tonumber(ttl_ms), tonumber(left_ms)
-  known.permits, known.limit, known.hold_left_ms = tonumber(permits), tonumber(limit), tonumber(hold_left_ms)
-  known.first_token = first_token ~= "0" and first_token or nil
-  return known
+    string.match(details == "" and plain_details or details, "^(%l*) (%d+) (%d+) (%d+) (%d+) (%d+) (%d+) (.*)$")
+  return {
+    owner = owner,
+    token = token,
+    ttl_ms = tonumber(ttl_ms),
+    left_ms = tonumber(left_ms),
+    mode = mode,
+    entries = tonumber(entries),
+    exits = tonumber(exits),
+    permits = tonumber(permits),
+    limit = tonumber(limit),
+    hold_left_ms = tonumber(hold_left_ms),
+    first_token = first_token ~= "0" and first_token or nil,
+    last_release = last_release,
+  }
 end
 
--- Returns the later state of `known` and `own`, which is the result of Hold.find, as a table for ChangeHold.write. Returns
--- nothing if the hold has ended.
-local function merged_hold(lock, known, own, now_ms)
-  local hold = { token = known.token, mode = known.mode, ttl_ms = known.ttl_ms, expires_in_ms = known.left_ms, now_ms = now_ms }
-  hold.limit, hold.first_token, hold.exits, hold.last_release = known.limit, known.first_token, known.exits, known.last_release
-  local entries, is_stored = known.entries, own and own.token == known.token
-  -- Nodes do not keep the metadata, so only Redis may still have it.
-  local details = own and Hold.has_token(known, own.token) and own.details
-  if is_stored then
-    hold.mode, hold.limit = (known.mode ~= "shared" and own.mode or known.mode), own.limit
-    hold.expires_in_ms, hold.ttl_ms = math.max(known.left_ms, Lease.left_ms(lock, own)), math.max(known.ttl_ms, own.ttl_ms)
-    hold.first_token = own.first_token or known.first_token
-    entries = math.max(entries, details and details.holds > 0 and details.holds + (own.exits or 0) or 0)
-    if (own.exits or 0) >= known.exits then
-      hold.exits, hold.last_release = own.exits or 0, own.last_release
-    end
+-- Updates `hold` wherever the stored hold, which has the same token, is more recent.
+local function update_from_stored(lock, hold, stored)
+  if hold.mode ~= "shared" then -- a downgrade is never undone
+    hold.mode = stored.mode
   end
-  if hold.expires_in_ms <= 0 or hold.exits >= math.max(entries, 1) then
+  hold.limit = stored.limit
+  hold.expires_in_ms = math.max(hold.expires_in_ms, Lease.left_ms(lock, stored))
+  hold.ttl_ms = math.max(hold.ttl_ms, stored.ttl_ms)
+  hold.first_token = stored.first_token or hold.first_token
+  local stored_exits = stored.exits or 0
+  if stored.details and stored.details.holds > 0 then
+    hold.entries = math.max(hold.entries, stored.details.holds + stored_exits)
+  end
+  if stored_exits >= hold.exits then
+    hold.exits = stored_exits
+    hold.last_release = stored.last_release
+  end
+end
+
+-- Corrects the maximum hold time in the details that Redis has kept.
+local function correct_hold_time(details, known, now_ms)
+  local is_known_to_run = known.hold_left_ms ~= Hold.in_doubt_ms and known.left_ms > 0
+  if details.max_hold_ms == Hold.in_doubt_ms and is_known_to_run then
+    -- The hold was restored in doubt, and now a node knows a renewal.
+    details.granted_at = now_ms
+    details.max_hold_ms = known.hold_left_ms
+  elseif known.hold_left_ms - Lease.hold_left(details, now_ms) > jump_ms_min then
+    details.granted_at = now_ms + known.hold_left_ms - details.max_hold_ms
+  end
+end
+
+-- The details for a hold of which Redis has none; nothing if it needs none.
+local function new_details(known, is_stored, now_ms)
+  local max_hold_ms = known.hold_left_ms
+  if is_stored and max_hold_ms == Hold.in_doubt_ms then
+    max_hold_ms = 0 -- a lease that Redis has kept has not ended
+  end
+  if known.entries > 0 or known.permits > 0 or max_hold_ms > 0 then
+    return { permits = known.permits, granted_at = now_ms, max_hold_ms = max_hold_ms, metadata = "" }
+  end
+end
+
+-- Returns the later state of `known` and `stored`; nothing if the hold has ended.
+local function merged_hold(lock, known, stored, now_ms)
+  local hold = {
+    token = known.token,
+    first_token = known.first_token,
+    mode = known.mode,
+    limit = known.limit,
+    ttl_ms = known.ttl_ms,
+    expires_in_ms = known.left_ms,
+    now_ms = now_ms,
+    entries = known.entries,
+    exits = known.exits,
+    last_release = known.last_release,
+  }
+  local is_stored = stored and stored.token == known.token
+  if is_stored then -- rare
+    update_from_stored(lock, hold, stored)
+  end
+  if hold.expires_in_ms <= 0 or hold.exits >= math.max(hold.entries, 1) then
     return
   end
-  -- A lease that Redis has kept has not ended. One that was restored in doubt is certain once a node knows a renewal.
-  local hold_left_ms = is_stored and not details and known.hold_left_ms == Hold.in_doubt_ms and 0 or known.hold_left_ms
-  if not details and (entries > 0 or known.permits > 0 or hold_left_ms > 0) then
-    details = { permits = known.permits, granted_at = now_ms, max_hold_ms = hold_left_ms, metadata = "" }
-  elseif details and details.max_hold_ms == Hold.in_doubt_ms and hold_left_ms ~= Hold.in_doubt_ms and known.left_ms > 0 then
-    details.granted_at, details.max_hold_ms = now_ms, hold_left_ms
-  elseif details and hold_left_ms - Lease.hold_left(details, now_ms) > jump_ms_min then
-    details.granted_at = now_ms + hold_left_ms - details.max_hold_ms
-  end
   -- The owner relies on a hold that was released once (see Hold.is_known_to_owner).
-  hold.first_token = hold.first_token or hold.exits > 0 and known.token or nil
-  if details then
-    hold.details, details.holds = details, math.max(0, entries - hold.exits)
+  if hold.exits > 0 and not hold.first_token then
+    hold.first_token = known.token
+  end
+  -- Nodes do not keep the metadata, so the details in Redis are preferred, even those from before an upgrade.
+  if stored and stored.details and Hold.has_token(known, stored.token) then -- rare
+    hold.details = stored.details
+    correct_hold_time(hold.details, known, now_ms)
+  else
+    hold.details = new_details(known, is_stored, now_ms)
+  end
+  if hold.details then
+    hold.details.holds = math.max(0, hold.entries - hold.exits)
   end
   return hold
 end
@@ -76,62 +135,92 @@ local function is_overtaken(lock, state, token, now_ms)
   end
 end
 
--- Decides between `hold` and the holders that exclude it. Returns whether `hold` stays, and may change its mode to shared.
-local function resolve_conflict(lock, state, hold, now_ms)
-  local is_later = not is_overtaken(lock, state, hold.token, now_ms)
-  if is_later and state.mode == "exclusive" and hold.mode == "shared" then
-    local _, _, _, writer = Hold.parse(redis.call("GET", lock.hold))
-    local other = Hold.find(lock, writer)
-    other.mode, other.now_ms, other.expires_in_ms = "shared", now_ms, math.max(Lease.left_ms(lock, other), 1)
-    ChangeHold.write(lock, writer, other)
-  elseif is_later then
-    redis.call("UNLINK", lock.hold, lock.readers, lock.reader_holds)
-  elseif state.mode == "shared" and hold.mode == "exclusive" then
-    hold.mode = "shared"
-  else
-    return false
+-- Decides between `hold` and the lock's other holders, whose `state` is from Hold.state_of. The higher token wins. But an
+-- exclusive hold that loses to a shared one may have been downgraded, so it stays as a shared one.
+local function decide_conflict(lock, state, hold, now_ms)
+  local are_shared = state.mode == "shared" and hold.mode == "shared"
+  local is_same_semaphore = state.mode == "semaphore" and hold.mode == "semaphore" and state.limit == hold.limit
+  if not state.mode or are_shared or is_same_semaphore then
+    return "no_conflict"
   end
-  return true
+  if is_overtaken(lock, state, hold.token, now_ms) then
+    return (hold.mode == "exclusive" and state.mode == "shared") and "downgrade_hold" or "discard_hold"
+  end
+  return (state.mode == "exclusive" and hold.mode == "shared") and "downgrade_other" or "discard_others"
 end
 
--- Returns how many other holders it may have read. `history` is a table for RecordedReleases.has.
-function MergeHold.merge(lock, known, history)
-  local owner, events, now_ms = known.owner, history.events, Clock.now_ms()
-  local own = Hold.find(lock, owner)
-  if own and own.token - known.token > 0 or not own and known.left_ms == 0 then
-    return 0
+local function downgrade_exclusive_holder(lock, now_ms)
+  local _, _, _, holder = Hold.parse(redis.call("GET", lock.hold))
+  local other = Hold.find(lock, holder)
+  other.expires_in_ms = math.max(Lease.left_ms(lock, other), 1)
+  other.mode = "shared"
+  other.now_ms = now_ms
+  ChangeHold.write(lock, holder, other)
+end
+
+-- Whether `known` has nothing to add: the owner has a later hold, or this one has ended and is not in Redis.
+local function is_outdated(lock, known, stored, history)
+  if stored then
+    return stored.token - known.token > 0
+  end
+  if known.left_ms == 0 then
+    return true
   end
   -- The release of a re-entrant hold proves nothing: Redis may have had too low a count.
-  if not own and known.entries == 0 and RecordedReleases.has(history, lock.hold, owner, known.token) then
+  return known.entries == 0 and RecordedReleases.has(history, lock.hold, known.owner, known.token)
+end
+
+local function record_end(lock, owner, stored, history)
+  if RecordedReleases.has(history, lock.hold, owner, stored.token) then
+    Events.record(history.events, "lost", lock.hold, owner, stored.token, stored.mode)
+  else
+    local reason = RecordedReleases.restored_end_reason
+    Events.record(history.events, "released", lock.hold, owner, stored.token, stored.mode, "reason", reason)
+  end
+end
+
+-- Merges one hold. Returns the number of conflicting holders, all of which it may have read. `history` is a table for
+-- RecordedReleases.has.
+function MergeHold.merge(lock, known, history)
+  local owner = known.owner
+  local now_ms = Clock.now_ms()
+  local stored = Hold.find(lock, owner)
+  if is_outdated(lock, known, stored, history) then
     return 0
   end
-  local hold = merged_hold(lock, known, own, now_ms)
-  if own then
-    ChangeHold.remove(lock, owner, own)
+  local hold = merged_hold(lock, known, stored, now_ms)
+  if stored then
+    ChangeHold.remove(lock, owner, stored)
   end
   if not hold then
-    if own and RecordedReleases.has(history, lock.hold, owner, own.token) then
-      Events.record(events, "lost", lock.hold, owner, own.token, own.mode)
-    elseif own then
-      Events.record(events, "released", lock.hold, owner, own.token, own.mode, "reason", RecordedReleases.restored_end_reason)
+    if stored then -- rare
+      record_end(lock, owner, stored, history)
     end
     return 0
   end
+
   local state = Hold.state_of(lock, now_ms)
   if state.evicted_until then
     -- The lock stays blocked, because it may have had other holders.
     EvictionGuard.write(lock, math.max(state.evicted_until, now_ms + hold.expires_in_ms), now_ms, true)
     return 0
   end
-  local is_excluded = state.mode
-    and (state.mode ~= hold.mode or hold.mode == "exclusive" or hold.mode == "semaphore" and state.limit ~= hold.limit)
-  if not is_excluded or resolve_conflict(lock, state, hold, now_ms) then
-    ChangeHold.write(lock, owner, hold)
-    if not own or own.token ~= known.token then
-      Events.record(events, "reattached", lock.hold, owner, known.token, hold.mode, "ttl_ms", Lease.client_ms(hold.expires_in_ms))
-    end
+  local decision = decide_conflict(lock, state, hold, now_ms)
+  if decision == "discard_hold" then
+    return state.live
+  elseif decision == "downgrade_hold" then
+    hold.mode = "shared"
+  elseif decision == "discard_others" then
+    redis.call("UNLINK", lock.hold, lock.readers, lock.reader_holds)
+  elseif decision == "downgrade_other" then -- rare
+    downgrade_exclusive_holder(lock, now_ms)
   end
-  return is_excluded and state.live or 0
+  ChangeHold.write(lock, owner, hold)
+  if not stored or stored.token ~= known.token then
+    local lease_ms = Lease.client_ms(hold.expires_in_ms)
+    Events.record(history.events, "reattached", lock.hold, owner, known.token, hold.mode, "ttl_ms", lease_ms)
+  end
+  return decision == "no_conflict" and 0 or state.live
 end
 
 return MergeHold
