@@ -51,7 +51,29 @@ local early_reply = Fence.refusal(installed, ARGV.fence) or Idempotency.find_out
 if early_reply then
   return early_reply
 end
-local now_ms, current = Clock.now_ms(), Receipt.generation_of(ARGV.fence)
+local now_ms = Clock.now_ms()
+local current_generation = Receipt.generation_of(ARGV.fence)
+
+-- Phase 1: parse the operations.
+
+local function parse_message(text, keep_ms)
+  local delay_ms, priority, ttl_ms, key_bytes, headers_bytes, tail = string.match(text, "^(%-?%d+) (%d) (%d+) (%d+) (%d+) (.*)$")
+  local key_ends_at = tonumber(key_bytes)
+  local headers_end_at = key_ends_at + headers_bytes
+  local options = {
+    priority = tonumber(priority),
+    ttl_ms = tonumber(ttl_ms),
+    key = string.sub(tail, 1, key_ends_at),
+    headers = string.sub(tail, key_ends_at + 1, headers_end_at),
+    keep_ms = tonumber(keep_ms),
+  }
+  return {
+    id = string.sub(tail, headers_end_at + 1),
+    delay_ms = delay_ms,
+    options = options,
+    has_options = options.priority > 0 or options.ttl_ms > 0 or headers_end_at > 0 or keep_ms,
+  }
+end
 
 -- An operation as text; `part` is the index in KEYS of the operation's first key:
 --   check <part> <token> <owner>                      owner: empty = any owner
@@ -61,70 +83,59 @@ local now_ms, current = Clock.now_ms(), Receipt.generation_of(ARGV.fence)
 --   put <part> <ttl_ms> <if_version> <tags> <name>    if_version: as in cache.put; tags: how many; name: of the key
 --   increment <part> <ttl_ms> <by> <tags> <name>      as in cache.increment
 --   invalidate <part>
--- Each form is a pattern for the text after <part>, and the names of its captures.
-local forms = {
-  check = { "^(%d+) (.*)$", "token", "owner" },
-  ack = { "^(%S+) (%d+) (.*)$", "delivery", "generation", "id" },
-  publish = {
-    "^(%-?%d+) (%d) (%d+) (%d+) (%d+) (.*)$",
-    "delay_ms", "priority", "ttl_ms", "key_bytes", "headers_bytes", "tail",
-  },
-  put = { "^(%d+) (%d*) (%d+) (.*)$", "ttl_ms", "if_version", "tags", "name" },
-  increment = { "^(%d+) (%-?%d+) (%d+) (.*)$", "ttl_ms", "by", "tags", "name" },
-  invalidate = { "^" },
-}
-
 local function parse_operation(text, payload)
   local action, part, rest = string.match(text, "^(%l+) (%d+) ?(.*)$")
-  local keep_ms
-  if action == "job" then
-    action, keep_ms, rest = "publish", string.match(rest, "^(%d+) (.*)$")
-  end
-  local operation, form = { action = action, part = tonumber(part), payload = payload }, forms[action]
-  local values = { string.match(rest, form[1]) }
-  for at = 2, #form do
-    operation[form[at]] = values[at - 1]
-  end
-  operation.ttl_ms = tonumber(operation.ttl_ms)
-  if action == "publish" then
-    local key_ends_at = tonumber(operation.key_bytes)
-    local headers_end_at = key_ends_at + operation.headers_bytes
-    local key, headers = string.sub(operation.tail, 1, key_ends_at), string.sub(operation.tail, key_ends_at + 1, headers_end_at)
-    operation.id = string.sub(operation.tail, headers_end_at + 1)
-    operation.has_options = operation.priority ~= "0" or operation.ttl_ms > 0 or headers_end_at > 0 or keep_ms
-    operation.options = {
-      priority = tonumber(operation.priority), ttl_ms = operation.ttl_ms, key = key, headers = headers, keep_ms = tonumber(keep_ms),
-    }
+  local operation = { action = action, part = tonumber(part), payload = payload }
+  if action == "check" then
+    operation.token, operation.owner = string.match(rest, "^(%d+) (.*)$")
+  elseif action == "ack" then
+    operation.delivery, operation.generation, operation.id = string.match(rest, "^(%S+) (%d+) (.*)$")
+  elseif action == "publish" then
+    operation.message = parse_message(rest)
+  elseif action == "job" then
+    local keep_ms, message_text = string.match(rest, "^(%d+) (.*)$")
+    operation.action = "publish"
+    operation.message = parse_message(message_text, keep_ms)
+  elseif action == "put" then
+    operation.ttl_ms, operation.if_version, operation.tags, operation.name = string.match(rest, "^(%d+) (%d*) (%d+) (.*)$")
+  elseif action == "increment" then
+    operation.ttl_ms, operation.by, operation.tags, operation.name = string.match(rest, "^(%d+) (%-?%d+) (%d+) (.*)$")
+  elseif action ~= "invalidate" then
+    error("unknown operation: " .. text)
   end
   return operation
 end
 
--- Queues by the index of their first key, in the order of the list, with the messages that are taken out of each and those that
--- are added.
-local operations, groups, in_order = {}, {}, {}
-local function group_of(operation)
-  local group = groups[operation.part]
-  if not group then
-    local queue = Queue.at(KEYS, operation.part, KEYS.due, KEYS.sessions, nil, now_ms)
+-- The topics in the order of their first operation, each with its acks and publishes. `present` is for Store.admit.
+local topics, topic_by_part = {}, {}
+local function open_topic(part)
+  if not topic_by_part[part] then
+    local queue = Queue.at(KEYS, part, KEYS.due, KEYS.sessions, nil, now_ms)
     queue.reserves = ARGV.reserves == "1"
-    group = { queue = queue, acks = {}, publishes = {}, present = {} }
-    groups[operation.part] = group
-    in_order[#in_order + 1] = group
+    topic_by_part[part] = { queue = queue, acks = {}, publishes = {}, present = {} }
+    topics[#topics + 1] = topic_by_part[part]
   end
-  return group
+  return topic_by_part[part]
 end
 
 -- A call may leave out latest_ms, as those of releases up to 0.10.0 do. Then the pairs begin one position earlier.
 local has_bound = (#ARGV - FIRST.operation) % 2 == 1
-for at = has_bound and FIRST.operation or FIRST.operation - 1, #ARGV, 2 do
+local first_operation_at = has_bound and FIRST.operation or FIRST.operation - 1
+local operations = {}
+local writes_cache = false
+for at = first_operation_at, #ARGV, 2 do
   local operation = parse_operation(ARGV[at], ARGV[at + 1])
   operations[#operations + 1] = operation
   if operation.action == "ack" then
-    table.insert(group_of(operation).acks, operation)
+    table.insert(open_topic(operation.part).acks, operation)
   elseif operation.action == "publish" then
-    table.insert(group_of(operation).publishes, operation)
+    table.insert(open_topic(operation.part).publishes, operation)
+  elseif operation.action ~= "check" then
+    writes_cache = true
   end
 end
+
+-- Phase 2: check all operations, without a write to Redis.
 
 -- Without an owner, only an exclusive hold is found: a search through all holders of a shared lock would take too long.
 local function check_hold(lock, owner, token)
@@ -149,101 +160,113 @@ local function check_hold(lock, owner, token)
   end
 end
 
--- The refusal if an operation cannot be done, else nothing.
-local checks = {}
+-- By action. Each function returns the refusal if the operation cannot be done. Otherwise it saves what phase 3 needs in the
+-- operation or its topic.
+local prepare = {}
 
-function checks.check(operation)
+function prepare.check(operation)
   local part = operation.part
   local lock = { hold = KEYS[part], readers = KEYS[part + 1], reader_holds = KEYS[part + 2] }
   return check_hold(lock, operation.owner, operation.token)
 end
 
-function checks.ack(operation)
-  local queue = group_of(operation).queue
-  local code, delivered = Receipt.look_up(queue, operation.id, operation.delivery, operation.generation, current)
+function prepare.ack(operation)
+  local queue = topic_by_part[operation.part].queue
+  local code, delivered = Receipt.look_up(queue, operation.id, operation.delivery, operation.generation, current_generation)
+  if code ~= OK then
+    return { code }
+  end
   operation.delivered = delivered
-  return code ~= OK and { code } or nil
 end
 
--- Runs once for each topic: checks that it has room for all messages that the group publishes to it, less those that the group
--- takes out.
-function checks.publish(operation)
-  local group = group_of(operation)
-  if group.excess then
+-- The first publish to a topic checks that it has room for all its new messages, less those that are acknowledged.
+function prepare.publish(operation)
+  local topic = topic_by_part[operation.part]
+  if operation ~= topic.publishes[1] then
     return
   end
-  if group.queue.config.subscriptions then
+  if topic.queue.config.subscriptions then
     return { TOPIC_SUBSCRIBED }
   end
-  local refusal, excess = Store.admit(group.queue, #group.publishes, function(number)
-    return group.publishes[number].id
-  end, group.present, #group.acks)
-  group.excess = excess
+  local function id_of(number)
+    return topic.publishes[number].message.id
+  end
+  local refusal, excess = Store.admit(topic.queue, #topic.publishes, id_of, topic.present, #topic.acks)
+  topic.excess = excess
   return refusal
 end
 
-function checks.put(operation)
-  local against = Entry.version_against(KEYS[operation.part], operation.if_version)
-  operation.stored, operation.kept_ms = Entry.value_prefix .. operation.payload, operation.ttl_ms
-  return against and { VERSION_MISMATCH, against } or nil
+function prepare.put(operation)
+  local other_version = Entry.version_against(KEYS[operation.part], operation.if_version)
+  if other_version then
+    return { VERSION_MISMATCH, other_version }
+  end
+  operation.stored = Entry.value_prefix .. operation.payload
+  operation.kept_ms = tonumber(operation.ttl_ms)
 end
 
-function checks.increment(operation)
+function prepare.increment(operation)
   local entry = KEYS[operation.part]
   operation.stored, operation.kept_ms, operation.sum =
-    AddToInteger.add(entry, redis.call("GET", entry), operation.by, operation.ttl_ms, now_ms)
-  return not operation.stored and { VALUE_NOT_INTEGER } or nil
+    AddToInteger.add(entry, redis.call("GET", entry), operation.by, tonumber(operation.ttl_ms), now_ms)
+  if not operation.stored then
+    return { VALUE_NOT_INTEGER }
+  end
 end
 
-local counts_versions = false
 for number, operation in ipairs(operations) do
   local late = has_bound and operation.action == "check" and TimeBound.refusal(ARGV.latest_ms)
   if late then
     return late
   end
-  local check = checks[operation.action]
-  local refusal = check and check(operation)
+  local prepare_action = prepare[operation.action]
+  local refusal = prepare_action and prepare_action(operation)
   if refusal then
     table.insert(refusal, 2, number - 1) -- the index follows the code
     return refusal
   end
-  counts_versions = counts_versions or operation.stored or operation.action == "invalidate"
 end
-if counts_versions and CounterLoss.is_lost(counter, ARGV.fence) then
+if writes_cache and CounterLoss.is_lost(counter, ARGV.fence) then
   return { FENCE_MISSING }
 end
-if #in_order == 0 and not counts_versions then
+
+-- Phase 3: write to the topics, and then to the cache.
+
+if #topics == 0 and not writes_cache then
   Memory.ignore_maxmemory(KEYS.fence) -- a group of lock checks stores only its outcome
 end
 
-for number, group in ipairs(in_order) do
-  local queue = group.queue
-  -- All queues of a call share one read budget.
-  queue.bytes_read = number > 1 and in_order[number - 1].queue.bytes_read or 0
-  for _, operation in ipairs(group.acks) do
+local bytes_read = 0 -- all queues of a call share one read budget
+for _, topic in ipairs(topics) do
+  local queue = topic.queue
+  queue.bytes_read = bytes_read
+  for _, operation in ipairs(topic.acks) do
     local _, _, key = Record.attributes_of_delivery(operation.delivered)
     redis.call("ZREM", queue.inflight, operation.id)
     Ending.end_message(queue, operation.id, "done", key, operation.payload)
   end
-  if #group.publishes > 0 then
+  for _, operation in ipairs(topic.publishes) do
     Queue.list(queue)
-  end
-  for _, operation in ipairs(group.publishes) do
-    if operation.has_options then
+    if operation.message.has_options then
       Queue.mark_special(queue)
     end
   end
-  Store.drop_oldest(queue, group.excess or 0)
-  for at, operation in ipairs(group.publishes) do
-    local id = operation.id
-    operation.result = group.present[id] and 0
-      or Store.message(queue, id, operation.delay_ms, operation.payload, operation.options, at)
+  Store.drop_oldest(queue, topic.excess or 0)
+  for at, operation in ipairs(topic.publishes) do
+    local message = operation.message
+    if topic.present[message.id] then
+      operation.result = 0
+    else
+      operation.result = Store.message(queue, message.id, message.delay_ms, operation.payload, message.options, at)
+    end
   end
   WaitingConsumers.wake(queue)
+  bytes_read = queue.bytes_read
 end
 
 local function store_value(operation)
-  local entry, names, first_tag_at = KEYS[operation.part], KEYS[operation.part + 1], operation.part + 2
+  local entry, names = KEYS[operation.part], KEYS[operation.part + 1]
+  local first_tag_at = operation.part + 2
   KeyIndex.keep_name(counter, names, entry)
   local version, numeral = Entry.next_version(KEYS.versions)
   Entry.write(entry, numeral, numeral .. operation.stored, operation.kept_ms, ARGV.channel)
@@ -255,7 +278,7 @@ end
 
 local reply = { OK }
 for number, operation in ipairs(operations) do
-  if operation.stored then
+  if operation.action == "put" or operation.action == "increment" then
     operation.result = store_value(operation)
   elseif operation.action == "invalidate" then
     operation.result = Entry.remove(KEYS[operation.part], KEYS.versions, ARGV.channel)
