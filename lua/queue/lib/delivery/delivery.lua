@@ -16,74 +16,58 @@ local Delivery = {}
 Delivery.stride = 3
 local delivery_offset, generation_offset = 1, 2
 
--- Removes the messages in the list `receipts` whose delivery is current. The list has id, delivery and generation of each,
--- starting at `first`. Adds a code for each message to `codes`, and returns the number of acknowledged messages.
---
--- A queue with settings needs `end_acked` from Delivery.ack_ender. Then only the first messages may get a code: the call stops at
--- the read budget, and in a queue with jobs after jobs_at_once_max. Records of jobs are left to `end_acked`, which may keep them.
-function Delivery.acknowledge(queue, receipts, first, current_generation, codes, end_acked)
-  local deletes_records = not (end_acked and queue.config.has_jobs)
-  -- The fast path for a single message.
-  if #receipts == first + generation_offset then
-    local id = receipts[first]
-    local field = Record.delivery_field .. id
-    local delivered = redis.call("HGET", queue.messages, field)
-    local visible_at = redis.call("ZSCORE", queue.inflight, id)
-    local delivery, generation = receipts[first + delivery_offset], receipts[first + generation_offset]
-    local code = Receipt.check(queue, id, delivered, visible_at, delivery, generation, current_generation)
-    codes[#codes + 1] = code
-    if code ~= OK then
-      return 0
-    end
-    redis.call("ZREM", queue.inflight, id)
-    if deletes_records then
-      redis.call("HDEL", queue.messages, id, field, Record.reserve_field .. id)
-    end
-    if end_acked then
-      end_acked(id, delivered, 1)
-    end
-    return 1
-  end
+-- A command may have a thousand arguments, and a message has three fields to delete.
+local acks_per_command = 250
+
+-- Delivery.acknowledge for any number of messages. One command for many messages is cheaper than one for each.
+local function acknowledge_many(queue, receipts, first, current_generation, codes, end_acked, deletes_records)
   if end_acked then -- rare
     Memory.ignore_maxmemory(queue.messages)
   end
-  -- One command for many messages is cheaper than one for each. A command may have a thousand arguments.
-  local chunk_length = Delivery.stride * 250 -- a message has three fields to delete
+  local count = math.ceil((#receipts - first + 1) / Delivery.stride)
+  if not deletes_records and count > Limits.jobs_at_once_max then
+    count = Limits.jobs_at_once_max
+  end
   local is_acked = {}
-  local count = 0
+  local acked_count = 0
   local has_budget = true
-  local last = deletes_records and #receipts or math.min(#receipts, first + Delivery.stride * Limits.jobs_at_once_max - 1)
-  for from = first, last, chunk_length do
-    local ids, delivery_fields, acked, fields = {}, {}, {}, {}
-    for at = from, math.min(from + chunk_length - 1, last), Delivery.stride do
-      ids[#ids + 1] = receipts[at]
-      delivery_fields[#ids] = Record.delivery_field .. receipts[at]
+  for checked = 0, count - 1, acks_per_command do
+    local chunk_at = first + Delivery.stride * checked
+    local ids, delivery_fields = {}, {}
+    for place = 1, math.min(acks_per_command, count - checked) do
+      local id = receipts[chunk_at + Delivery.stride * (place - 1)]
+      ids[place] = id
+      delivery_fields[place] = Record.delivery_field .. id
     end
     local deliveries = redis.call("HMGET", queue.messages, unpack(delivery_fields))
     local timeouts = redis.call("ZMSCORE", queue.inflight, unpack(ids))
-    for place, id in ipairs(ids) do
+    local acked, fields = {}, {}
+    for place = 1, #ids do
+      local id = ids[place]
       local code = ALREADY_ACKED
-      local at = from + Delivery.stride * (place - 1)
       if not is_acked[id] then
+        local at = chunk_at + Delivery.stride * (place - 1)
         local delivery, generation = receipts[at + delivery_offset], receipts[at + generation_offset]
         code = Receipt.check(queue, id, deliveries[place], timeouts[place], delivery, generation, current_generation)
       end
       codes[#codes + 1] = code
       if code == OK then
-        local to = #fields
         is_acked[id] = true
         acked[#acked + 1] = id
+        local to = #fields
         fields[to + 1] = id
         fields[to + 2] = delivery_fields[place]
         fields[to + 3] = Record.reserve_field .. id
-        has_budget = not end_acked or end_acked(id, deliveries[place], (from - first) / Delivery.stride + place)
+        if end_acked then
+          has_budget = end_acked(id, deliveries[place], checked + place)
+        end
         if not has_budget then
           break
         end
       end
     end
     if acked[1] then
-      count = count + #acked
+      acked_count = acked_count + #acked
       redis.call("ZREM", queue.inflight, unpack(acked))
       if deletes_records then
         redis.call("HDEL", queue.messages, unpack(fields))
@@ -93,7 +77,38 @@ function Delivery.acknowledge(queue, receipts, first, current_generation, codes,
       break
     end
   end
-  return count
+  return acked_count
+end
+
+-- Removes the messages in the list `receipts` whose delivery is current. The list has id, delivery and generation of each,
+-- starting at `first`. Adds a code for each message to `codes`, and returns the number of acknowledged messages.
+--
+-- A queue with settings needs `end_acked` from Delivery.ack_ender. Then only the first messages may get a code: the call stops at
+-- the read budget, and in a queue with jobs after jobs_at_once_max. Records of jobs are left to `end_acked`, which may keep them.
+function Delivery.acknowledge(queue, receipts, first, current_generation, codes, end_acked)
+  local deletes_records = not (end_acked and queue.config.has_jobs)
+  if #receipts ~= first + generation_offset then -- rare
+    return acknowledge_many(queue, receipts, first, current_generation, codes, end_acked, deletes_records)
+  end
+  -- The fast path for a single message.
+  local id = receipts[first]
+  local field = Record.delivery_field .. id
+  local delivered = redis.call("HGET", queue.messages, field)
+  local visible_at = redis.call("ZSCORE", queue.inflight, id)
+  local delivery, generation = receipts[first + delivery_offset], receipts[first + generation_offset]
+  local code = Receipt.check(queue, id, delivered, visible_at, delivery, generation, current_generation)
+  codes[#codes + 1] = code
+  if code ~= OK then
+    return 0
+  end
+  redis.call("ZREM", queue.inflight, id)
+  if deletes_records then
+    redis.call("HDEL", queue.messages, id, field, Record.reserve_field .. id)
+  end
+  if end_acked then
+    end_acked(id, delivered, 1)
+  end
+  return 1
 end
 
 -- Returns a function for `acknowledge` that ends one message, given the record of its delivery and its number in the call. That

@@ -23,6 +23,9 @@ local Take = {}
 
 -- Records are read in groups, so that little is read beyond the budget; from `large_record_bytes` on, one by one.
 local read_group_max, large_record_bytes = 25, 16384
+-- So few fields are read together whatever their size.
+local small_group_fields = 10
+local command_arguments_max = 1000
 -- A call passes over this many ids at most. Holding a message back takes as long as skipping `hold_back_skips` ids.
 local skipped_ids_max, hold_back_skips = 1000, 4
 
@@ -48,7 +51,7 @@ end
 -- The values of `fields`, which are the id and the delivery field of each message. One command for all is cheapest for small
 -- messages. If the first is large, each is read when it is asked for, because few of them fit into a reply.
 local function read_messages(messages, fields)
-  local first = #fields > 10 and redis.call("HGET", messages, fields[1])
+  local first = #fields > small_group_fields and redis.call("HGET", messages, fields[1])
   if not first or #first < large_record_bytes then
     return redis.call("HMGET", messages, unpack(fields))
   end
@@ -81,15 +84,16 @@ function Take.plainly(queue, request, reply, outcome)
     end
     local found = read_messages(queue.messages, fields)
     for at, id in ipairs(ids) do
-      local delivery_at = 2 * at -- in `fields` and `found`; the record comes before it
-      local record = bytes <= Limits.script_read_bytes_max and found[delivery_at - 1]
       if bytes > Limits.script_read_bytes_max then
         for back = #ids, at, -1 do
           redis.call("LPUSH", queue.ready, ids[back])
         end
         break
+      end
+      local delivery_at = 2 * at -- in `fields` and `found`; the record comes before it
+      local record = found[delivery_at - 1]
       -- An id without a record is left over from a partial loss of data: there is nothing to deliver.
-      elseif record then
+      if record then
         taken = taken + 1
         local delivery_record, delivery = first_delivery_record, first_delivery
         local attempt = 1
@@ -105,6 +109,7 @@ function Take.plainly(queue, request, reply, outcome)
         -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
         timeouts[#timeouts + 1] = ends_at + taken / Scores.timeout_positions_per_ms
         timeouts[#timeouts + 1] = id
+        -- This inlines Delivery.describe.
         local to = #reply
         reply[to + 1] = id
         reply[to + 2] = receipt_prefix .. id
@@ -119,8 +124,8 @@ function Take.plainly(queue, request, reply, outcome)
       end
     end
   end
-  for from = 1, #timeouts, 1000 do
-    local to = math.min(from + 999, #timeouts)
+  for from = 1, #timeouts, command_arguments_max do
+    local to = math.min(from + (command_arguments_max - 1), #timeouts)
     redis.call("HSET", queue.messages, unpack(deliveries, from, to))
     redis.call("ZADD", queue.inflight, unpack(timeouts, from, to))
   end
@@ -142,8 +147,8 @@ local function share_of(queue, consumer_id, max)
   return math.min(wanted, free)
 end
 
--- The next ids, with their scores if they have any, and how many ids of removed messages were skipped.
-local function next_ids(queue, count)
+-- Removes the next ready ids. Returns them, their scores if they have any, and how many ids of removed messages were skipped.
+local function pop_ids(queue, count)
   local ids, scores, skipped = {}, {}, 0
   if queue.packed_settings then
     local popped = redis.call("ZPOPMIN", queue.urgent, count)
@@ -202,7 +207,7 @@ function Take.messages(queue, request, consumer_id, due_at, reply, outcome)
   -- The rate of a key, and the end of a job, can make the queue due earlier than `due_at`.
   local may_be_earlier = config.key_rate
   while to_take > 0 and ReadBudget.has_room(queue) and skipped < skipped_ids_max do
-    local ids, scores, removed_skipped = next_ids(queue, math.min(to_take, read_group_max))
+    local ids, scores, removed_skipped = pop_ids(queue, math.min(to_take, read_group_max))
     skipped = skipped + removed_skipped
     if #ids == 0 and removed_skipped == 0 then
       break
@@ -210,36 +215,45 @@ function Take.messages(queue, request, consumer_id, due_at, reply, outcome)
     local found = #ids > 0 and read_messages(queue.messages, fields_of(ids)) or {}
     local deliveries, timeouts = {}, {}
     for at, id in ipairs(ids) do
-      local has_budget = queue.bytes_read <= Limits.script_read_bytes_max
-      local delivery_at = 2 * at -- in `found`; the record comes before it
-      local record = has_budget and found[delivery_at - 1]
-      local previous_delivery = found[delivery_at]
-      local priority, expires_at, key = 0, 0, ""
-      local handle_alone = previous_delivery and PoisonMessages.has_vanished(previous_delivery)
-      if record and queue.packed_settings then
-        priority, expires_at, key = Record.attributes_of(record)
+      if queue.bytes_read > Limits.script_read_bytes_max then
+        put_back(queue, ids, scores, at)
+        break
       end
+      local record, previous_delivery = found[2 * at - 1], found[2 * at]
       local payload = record and queue.shared and redis.call("HGET", queue.shared, id)
       queue.bytes_read = queue.bytes_read + #(record or "") + #(payload or "")
-      local is_lost = record and queue.shared and not payload -- there is nothing to deliver
-      local has_expired = expires_at > 0 and expires_at <= now_ms
-      local must_stop = not has_budget or to_take == 0 or (handle_alone and taken > 0)
-      local is_held = false
-      if config.key_rate and key ~= "" and not (must_stop or is_lost or has_expired) then -- rare
-        is_held = Rate.is_held_back(queue, id, key)
-      end
-      if must_stop then
+      -- A message that should be handled alone is the only delivery of its call.
+      local handle_alone = previous_delivery and PoisonMessages.has_vanished(previous_delivery)
+      if to_take == 0 or (handle_alone and taken > 0) then
         put_back(queue, ids, scores, at)
         to_take = 0
         break
-      elseif not record then
-        -- An id without a record is left over from a partial loss of data.
+      end
+      local priority, expires_at, key = 0, 0, ""
+      if record and queue.packed_settings then
+        priority, expires_at, key = Record.attributes_of(record)
+      end
+
+      -- Why the message is not delivered. A record or a payload is missing only after a partial loss of data.
+      local skip_reason
+      if not record then
+        skip_reason = "missing"
+      elseif queue.shared and not payload then
+        skip_reason = "dropped"
+      elseif expires_at > 0 and expires_at <= now_ms then
+        skip_reason = "expired"
+      elseif config.key_rate and key ~= "" then -- rare
+        -- This call also writes: it delays the message, or counts its delivery.
+        skip_reason = Rate.is_held_back(queue, id, key) and "held_back"
+      end
+
+      if skip_reason == "missing" then
         skipped = skipped + 1
-      elseif is_lost or has_expired then -- rare
-        Ending.end_message(queue, id, is_lost and "dropped" or "expired", key)
+      elseif skip_reason == "dropped" or skip_reason == "expired" then -- rare
+        Ending.end_message(queue, id, skip_reason, key)
         skipped = skipped + 1
         may_be_earlier = true
-      elseif is_held then
+      elseif skip_reason == "held_back" then
         skipped = skipped + hold_back_skips
       else
         -- Deliveries to several consumers get places of their own, because each may be requeued separately.

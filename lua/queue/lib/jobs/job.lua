@@ -38,7 +38,8 @@ function Job.first_finished(queue, until_ms, count)
   return redis.call("ZRANGEBYSCORE", queue.expiring, Scores.finished_band, Scores.finished_band + until_ms, "LIMIT", 0, count)
 end
 
--- Starts what waits for the end of a job. Returns whether its slot of the ordering key stays taken.
+-- Starts what waits for the end of a job: its wind-down and cleanups, the next cleanup of its chain, and its batch. Returns whether
+-- its slot of the ordering key stays taken.
 local function start_followers(queue, id, how, key, job)
   local keeps_slot, is_deferred = false, false
   local must_count = job.batch and not job.is_counted
@@ -47,9 +48,11 @@ local function start_followers(queue, id, how, key, job)
   local has_ended = how ~= "removed" and how ~= "dead"
   local may_release_cleanups = job.has_cleanups and how ~= "done"
   -- Without cleanups, a wind-down serves only a waiting parent, or passes a mark on.
-  local may_be_awaited = job.children and (job.in_saga or job.is_superseded or job.has_cleanups and job.batch)
+  local may_be_awaited = job.children and (job.in_saga or job.is_superseded or (job.has_cleanups and job.batch))
   if has_ended and (may_release_cleanups or may_be_awaited) then -- rare
-    keeps_slot = Cleanup.end_saga_run(queue, id, job, may_release_cleanups and (how == "buried" and "dead" or how), key)
+    local cause = how == "buried" and "dead" or how
+    keeps_slot = Cleanup.end_saga_run(queue, id, job, may_release_cleanups and cause, key)
+    -- The batch of a child counts it only once it has settled.
     if must_count and Children.is_child_id(id) and Chain.is_unsettled(queue.messages, id) then
       is_deferred = Batches.defer_count(queue, id, job, failed, 0)
     end
@@ -116,6 +119,7 @@ function Job.finish(queue, id, how, key, result)
   end
   -- Whole seconds, so that a busy queue removes many in one step and is not due all the time.
   local until_ms = math.ceil((now_ms + keep_ms) / 1000) * 1000
+  -- The jobs of one call mostly share this time, so its score is formatted once.
   if queue.kept_until ~= until_ms then
     queue.kept_until = until_ms
     queue.kept_score = string.format("%.0f", Scores.finished_band + until_ms)

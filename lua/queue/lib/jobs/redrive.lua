@@ -48,7 +48,9 @@ local function supersede_cleanups(queue, journal)
     if cleanup.cleanup_of and not cleanup.state then
       JobRecord.mark_cleanup_superseded(queue.messages, id, cleanup)
       if cleanup.children and redis.call("ZSCORE", queue.dead, id) then
-        WindDown.begin(queue, id, WindDown.groups_in(queue, ReadBudget.count_read(queue, (Journal.read(queue.messages, id)))), true)
+        local cleanup_journal = ReadBudget.count_read(queue, (Journal.read(queue.messages, id)))
+        local undoes = true
+        WindDown.begin(queue, id, WindDown.groups_in(queue, cleanup_journal), undoes)
       end
     end
   end
@@ -85,15 +87,18 @@ end
 -- Call this before a dead parent is cancelled. Its failed children may have been redriven since it read their outcomes, and no
 -- check covers those. Returns the topics in which a redrive would still run its dead children.
 function Redrive.abandon_children(queue, id, job)
-  local journal, topics = ReadBudget.count_read(queue, (Journal.read(queue.messages, id))), {}
+  local journal = ReadBudget.count_read(queue, (Journal.read(queue.messages, id)))
+  local topics = {}
   local is_undone = job.is_undone or job.is_superseded or CleanupEntry.has_cleanup(journal, "released")
   if not is_undone then
     add_topics_of_failed_children(queue, journal, topics)
   end
   -- A job in a saga winds down at each of its ends. This wind-down is named like that of a rerun, and marks no child.
-  local groups = topics[1] and not JobRecord.is_in_saga(job) and WindDown.groups_in(queue, journal) or {}
-  if groups[1] then
-    WindDown.begin(queue, groups[1].stem, groups)
+  if #topics > 0 and not JobRecord.is_in_saga(job) then
+    local groups = WindDown.groups_in(queue, journal)
+    if #groups > 0 then
+      WindDown.begin(queue, groups[1].stem, groups)
+    end
   end
   return topics
 end
@@ -102,7 +107,8 @@ end
 function Redrive.supersede_run(queue, id, job, journal)
   if is_saga_run(job, journal) then
     supersede_cleanups(queue, journal)
-    WindDown.begin(queue, id, WindDown.groups_in(queue, journal), true, true)
+    local undoes, supersedes = true, true
+    WindDown.begin(queue, id, WindDown.groups_in(queue, journal), undoes, supersedes)
   end
 end
 

@@ -11,6 +11,9 @@ local SharedPayloads = require("queue.lib.storage.shared_payloads")
 
 local FanOut = {}
 
+-- With no more queues than this, Limits.copies_max does not apply.
+local few_queues_max = 16
+
 -- The refusal that names the subscriptions of a topic. `config`: the topic's settings.
 function FanOut.refuse_subscribed(config)
   local names = config.subscriptions or {}
@@ -21,18 +24,22 @@ end
 -- `shared` has the payloads of subscriptions. The third value is whether these are the queues that get the topic's messages.
 function FanOut.queues_from(keys, first, topic_settings, due, sessions, shared, now_ms)
   local packed = redis.call("GET", topic_settings)
-  local config, queues = packed and cmsgpack.unpack(packed) or {}, {}
+  local config = packed and cmsgpack.unpack(packed) or {}
   local names = config.subscriptions or {}
-  local is_current = #names > 0
+  local queues = {}
   for at = first, #keys, Queue.key_count do
     queues[#queues + 1] = Queue.at(keys, at, due, sessions, #names > 0 and shared or nil, now_ms)
-    local subscription = string.match(queues[#queues].settings or "", Queue.subscription_pattern)
-    is_current = is_current and subscription == names[#queues]
   end
   if #names == 0 then
-    return queues, config, #queues == 1 and queues[1].settings == topic_settings
+    local is_own_queue = #queues == 1 and queues[1].settings == topic_settings
+    return queues, config, is_own_queue
   end
-  return queues, config, is_current and #queues == #names
+  local are_current = #queues == #names
+  for number = 1, #queues do
+    local subscription = string.match(queues[number].settings or "", Queue.subscription_pattern)
+    are_current = are_current and subscription == names[number]
+  end
+  return queues, config, are_current
 end
 
 -- Those of the queues that are still subscriptions of the topic.
@@ -52,23 +59,27 @@ function FanOut.admit_to_all(queues, config, count, id_of, present, may_skip)
   if config.paused_in then
     return { TOPIC_PAUSED }
   end
-  if #queues > 16 and count * #queues > Limits.copies_max then
+  if #queues > few_queues_max and count * #queues > Limits.copies_max then
     return { BATCH_TOO_LARGE, math.floor(Limits.copies_max / #queues) }
   end
   -- Ids are checked before anything is dropped: a message that is dropped to make room for others of a batch is not stored
   -- again by the same batch.
   local shared = queues[1].shared
-  for number = 1, shared and count or 0 do
-    local id = id_of(number)
-    present[id] = redis.call("HEXISTS", shared, id) == 1 or nil
+  if shared then
+    for number = 1, count do
+      local id = id_of(number)
+      present[id] = redis.call("HEXISTS", shared, id) == 1 or nil
+    end
   end
   local excess = {}
   for number, queue in ipairs(queues) do
-    local refusal
-    refusal, excess[number] = Store.admit(queue, count, id_of, present)
-    if refusal and may_skip and queue.config.idle_ms then
-      queue.is_skipped, excess[number] = true, 0
-    elseif refusal then
+    local refusal, to_drop = Store.admit(queue, count, id_of, present)
+    if not refusal then
+      excess[number] = to_drop
+    elseif may_skip and queue.config.idle_ms then
+      excess[number] = 0
+      queue.is_skipped = true
+    else
       return refusal
     end
   end

@@ -24,6 +24,8 @@ local Store = {}
 local extra_drops_max = 100
 
 local data_offset = 2 -- from the id of a message
+-- A look-up of ids also reads the payloads of existing messages, so it takes few. A write may have a thousand arguments.
+local ids_per_lookup, ids_per_write = 25, 500
 
 -- Stores messages without attributes or delay. One command for many is cheaper than one for each. `list` has id, delay_ms and
 -- data of a message at `first`, `first + step`, and so on. Returns false, and stores nothing, if one of the ids exists.
@@ -41,23 +43,23 @@ function Store.plainly(messages, ready, now_ms, list, first, step, reserves)
     records[2 * count - 1] = id
     records[2 * count] = record_prefix .. list[at + data_offset]
   end
-  -- Ids are looked up in groups of this size, because the look-up also reads the payloads of existing messages.
-  for from = 1, #ids, 25 do
-    for _, present in ipairs(redis.call("HMGET", messages, unpack(ids, from, math.min(from + 24, #ids)))) do
+  for from = 1, #ids, ids_per_lookup do
+    local to = math.min(from + (ids_per_lookup - 1), #ids)
+    for _, present in ipairs(redis.call("HMGET", messages, unpack(ids, from, to))) do
       if present then
         return false
       end
     end
   end
-  -- A command may have a thousand arguments.
   local length
-  for from = 1, #ids, 500 do
-    local to = math.min(from + 499, #ids)
+  for from = 1, #ids, ids_per_write do
+    local to = math.min(from + (ids_per_write - 1), #ids)
     redis.call("HSET", messages, unpack(records, 2 * from - 1, 2 * to))
     length = redis.call("RPUSH", ready, unpack(ids, from, to))
   end
   if reserves and length > MemoryReserve.backlog_min then -- rare
-    for number = math.max(#ids - (length - MemoryReserve.backlog_min), 0) + 1, #ids do
+    local in_backlog = math.min(length - MemoryReserve.backlog_min, #ids)
+    for number = #ids - in_backlog + 1, #ids do
       MemoryReserve.reserve(messages, ids[number])
     end
   end
@@ -96,17 +98,21 @@ function Store.admit(queue, count, id_of, present, leaving)
   local length = Queue.length(queue)
   local room = config.max_length - length + (leaving or 0)
   -- Ids are looked up only if the queue may become too long: looking up an id costs as much as storing it.
-  local new = count > room and Store.count_new(queue, count, id_of, present) or 0
-  local excess = new > 0 and math.max(new - room, 0) or 0
-  if excess > 0 and (config.overflow ~= "drop_oldest" or Queue.ready_count(queue) < excess) then
-    if new > config.max_length then
-      return { BATCH_TOO_LARGE, config.max_length }
-    elseif queue.borrow and queue.borrow(count, id_of(1), excess) then -- see queue/lib/publishing/lent_places
-      return nil, 0
-    end
-    return { TOPIC_FULL, length }
+  if count <= room then
+    return nil, 0
   end
-  return nil, math.min(excess, new + extra_drops_max)
+  local new = Store.count_new(queue, count, id_of, present)
+  local excess = new - room
+  if new == 0 or excess <= 0 then
+    return nil, 0
+  elseif config.overflow == "drop_oldest" and Queue.ready_count(queue) >= excess then
+    return nil, math.min(excess, new + extra_drops_max)
+  elseif new > config.max_length then
+    return { BATCH_TOO_LARGE, config.max_length }
+  elseif queue.borrow and queue.borrow(count, id_of(1), excess) then -- see queue/lib/publishing/lent_places
+    return nil, 0
+  end
+  return { TOPIC_FULL, length }
 end
 
 -- Takes the message with the lowest priority that would be delivered next. Returns its id, and whether it was already removed; nil
@@ -172,7 +178,7 @@ function Store.record_with(queue, options, data)
   local ttl_ms = options.ttl_ms
   local retention_ms = queue.config.retention_ms or 0
   local now_ms = queue.now_ms
-  if ttl_ms == 0 or retention_ms > 0 and retention_ms < ttl_ms then
+  if ttl_ms == 0 or (retention_ms > 0 and retention_ms < ttl_ms) then
     ttl_ms = retention_ms
   end
   local expires_at = ttl_ms > 0 and now_ms + ttl_ms or 0
@@ -206,11 +212,17 @@ function Store.message(queue, id, delay_ms, data, options, at, is_held)
     Queue.mark_jobs(queue)
     JobRecord.create(queue.messages, id, options)
   end
-  local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at)
-  local acquire = options.acquire or Chain.acquire_for_new
   -- The message becomes ready unless it is held, is delayed, or must wait for a slot.
-  local length = not (is_held or is_delayed) and acquire(queue, id, options.key) and Message.make_ready(queue, id, options.priority)
-  if queue.reserves and not (length and length <= MemoryReserve.backlog_min) then -- rare
+  local ready_length
+  if not is_held then
+    local is_delayed = delay_ms ~= "0" and delay(queue, id, delay_ms, at)
+    local acquire_slots = options.acquire or Chain.acquire_for_new
+    if not is_delayed and acquire_slots(queue, id, options.key) then
+      ready_length = Message.make_ready(queue, id, options.priority)
+    end
+  end
+  -- Only a message in a short list of ready messages needs no reserve.
+  if queue.reserves and not (ready_length and ready_length <= MemoryReserve.backlog_min) then -- rare
     MemoryReserve.reserve(queue.messages, id, options.keep_ms or queue.config.keep_finished_ms)
   end
   return 1

@@ -107,7 +107,10 @@ end
 -- A text in which a step has another state; nothing if the step is not in the text.
 function JournalEntry.with_step_state(text, name, state)
   local _, to = string.find(text, JournalEntry.step_section .. name .. "\1", 1, true)
-  return to and string.sub(text, 1, to) .. state .. string.sub(text, (string.find(text, " ", to, true)))
+  if to then
+    local after_state = string.find(text, " ", to, true)
+    return string.sub(text, 1, to) .. state .. string.sub(text, after_state)
+  end
 end
 
 -- Returns the first entry from position `from` on that begins with `beginning`, and where it ends; nothing if there is none.
@@ -125,7 +128,8 @@ end
 
 -- The entries of a section, oldest first.
 function JournalEntry.entries_in(text, section)
-  local entries, entry, to = {}, JournalEntry.next_entry(text, section, 1)
+  local entries = {}
+  local entry, to = JournalEntry.next_entry(text, section, 1)
   while entry do
     entries[#entries + 1] = entry
     entry, to = JournalEntry.next_entry(text, section, to + 1)
@@ -135,10 +139,14 @@ end
 
 -- How many bytes shorter a text would be without its run times.
 function JournalEntry.run_time_bytes(text)
-  local has_run_time, bytes = { done = true, recovered = true, gave_up = true, collected = true, child_failed = true }, 0
+  local has_run_time = { done = true, recovered = true, gave_up = true, collected = true, child_failed = true }
+  local bytes = 0
   for _, step in ipairs(JournalEntry.entries_in(text, JournalEntry.step_section)) do
     local state, digits = string.match(step, "\1(%S+) %d+ (%d+)")
-    bytes = bytes + (has_run_time[state] and #digits - 1 or 0)
+    if has_run_time[state] then
+      -- An unknown run time still has one digit.
+      bytes = bytes + #digits - 1
+    end
   end
   return bytes
 end
@@ -152,7 +160,10 @@ end
 -- Whether this signal ends a wait. A wait without a list of signals has the name of its signal.
 function JournalEntry.awaits(wait, signal_name)
   local name, _, _, value_at = JournalEntry.parse(wait)
-  return value_at > #wait and name == signal_name or string.find(wait, "\2" .. signal_name .. "\2", value_at, true)
+  if value_at > #wait then
+    return name == signal_name
+  end
+  return string.find(wait, "\2" .. signal_name .. "\2", value_at, true)
 end
 
 -- The signal that a wait receives: the oldest of those that it awaits. Signals never change, so neither does the winner.

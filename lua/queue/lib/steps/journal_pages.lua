@@ -19,7 +19,13 @@ local JournalPages = {}
 
 local page_bytes = 512
 
--- The journal of a job, for the functions below. `full` counts what is in its full pages.
+-- The journal of a job, as a table for the functions below:
+--   last         the text of the last page
+--   full         counts what is in the full pages
+--   text, pages  the whole text and the full pages, once JournalPages.text_of has read them
+--   index        the parts of the index that were read, by number
+--   changed      the full pages that JournalPages.save must write, by number
+--   open_text    the open calls, if JournalPages.save must write them
 function JournalPages.open(queue, id)
   local last, packed = unpack(redis.call("HMGET", queue.messages, Record.journal_field .. id, Record.pages_field .. id))
   local full = packed and cmsgpack.unpack(packed) or { pages = 0, steps = 0, signals = 0, bytes = 0 }
@@ -107,13 +113,21 @@ end
 
 -- Replaces the entry of a step that was added or found; an empty text removes the step. JournalPages.save writes the change.
 function JournalPages.replace_step(journal, stored, entry)
-  local full, last = journal.full, JournalEntry.with_entry_replaced(journal.last, stored, entry)
-  journal.last = last or journal.last
-  for number, page in ipairs(last and {} or journal.pages) do
-    page = JournalEntry.with_entry_replaced(page, stored, entry)
-    if page then
-      journal.pages[number], journal.changed[number] = page, page
-      full.bytes, full.steps = full.bytes + #entry - #stored, full.steps - (entry == "" and 1 or 0)
+  local new_last = JournalEntry.with_entry_replaced(journal.last, stored, entry)
+  if new_last then
+    journal.last = new_last
+    return
+  end
+  local full = journal.full
+  for number, page in ipairs(journal.pages) do
+    local new_page = JournalEntry.with_entry_replaced(page, stored, entry)
+    if new_page then
+      journal.pages[number] = new_page
+      journal.changed[number] = new_page
+      full.bytes = full.bytes + #entry - #stored
+      if entry == "" then
+        full.steps = full.steps - 1
+      end
       return
     end
   end
@@ -127,7 +141,8 @@ local function without_open_steps(page, taken)
   local kept = {}
   for _, entry in ipairs(JournalEntry.entries_in(page, JournalEntry.all_sections)) do
     local state = JournalEntry.state_of(entry)
-    table.insert((state == "sleeping" or state == "waiting") and taken or kept, entry)
+    local is_open = state == "sleeping" or state == "waiting"
+    table.insert(is_open and taken or kept, entry)
   end
   return table.concat(kept)
 end
@@ -149,12 +164,17 @@ function JournalPages.take_open_steps(journal)
   return table.concat(taken)
 end
 
--- Adds a step, or replaces its open entry `stored`. Returns a refusal if it does not fit.
+-- Adds a step, or replaces its open entry `stored`. A step that concludes moves to the end. Returns a refusal if it does not fit.
 function JournalPages.put_step(journal, stored, entry, concludes)
-  if stored then
-    JournalPages.replace_step(journal, stored, concludes and "" or entry)
+  if stored and not concludes then
+    JournalPages.replace_step(journal, stored, entry)
+    -- Adding nothing checks the limits.
+    return JournalPages.add_entries(journal, JournalEntry.step_section, {})
   end
-  return JournalPages.add_entries(journal, JournalEntry.step_section, (concludes or not stored) and { entry } or {})
+  if stored then
+    JournalPages.replace_step(journal, stored, "")
+  end
+  return JournalPages.add_entries(journal, JournalEntry.step_section, { entry })
 end
 
 -- The entry to add for the result of a step; nil if its `stored` entry stays. One that waits for its next attempt is removed.
@@ -177,7 +197,9 @@ end
 
 -- Moves the entries of the last page to full pages. A large entry gets a page of its own.
 local function fill_pages(journal)
-  local messages, id, full, pages, errors = journal.queue.messages, journal.id, journal.full, {}, ""
+  local messages, id, full = journal.queue.messages, journal.id, journal.full
+  local pages = {}
+  local errors = ""
   for _, entry in ipairs(JournalEntry.entries_in(journal.last, JournalEntry.all_sections)) do
     local section = JournalEntry.section_of(entry)
     if section == JournalEntry.error_section then
@@ -189,7 +211,8 @@ local function fill_pages(journal)
     end
     if section == JournalEntry.step_section then
       local part, mark = index_of(journal, (JournalEntry.parse(entry)))
-      part.marks, part.is_changed = part.marks .. mark, true
+      part.marks = part.marks .. mark
+      part.is_changed = true
       full.steps = full.steps + 1
     elseif section == JournalEntry.signal_section then
       full.signals = full.signals + 1
@@ -201,7 +224,8 @@ local function fill_pages(journal)
     end
   end
   for _, page in ipairs(pages) do
-    full.pages, full.bytes = full.pages + 1, full.bytes + #page
+    full.pages = full.pages + 1
+    full.bytes = full.bytes + #page
     redis.call("HSET", messages, Record.page_field(id, full.pages), page)
   end
   -- Only a journal without full pages has errors in its last page, so this replaces none.
@@ -213,17 +237,20 @@ local function fill_pages(journal)
 end
 
 function JournalPages.save(journal)
+  local messages, id = journal.queue.messages, journal.id
   Queue.mark_jobs(journal.queue)
   for number, page in pairs(journal.changed) do
-    local id, full = journal.id, cmsgpack.pack(journal.full)
-    redis.call("HSET", journal.queue.messages, Record.page_field(id, number), page, Record.pages_field .. id, full)
+    redis.call("HSET", messages, Record.page_field(id, number), page, Record.pages_field .. id, cmsgpack.pack(journal.full))
   end
-  local is_open_page_new = journal.open_text
-    and redis.call("HSET", journal.queue.messages, Record.page_field(journal.id, Record.open_page), journal.open_text) == 1
+  local is_open_page_new = false
+  if journal.open_text then
+    is_open_page_new = redis.call("HSET", messages, Record.page_field(id, Record.open_page), journal.open_text) == 1
+  end
+  -- Readers find the open page by `full.is_marked`, which fill_pages stores.
   if is_open_page_new or #journal.last > page_bytes then -- rare
     fill_pages(journal)
   end
-  redis.call("HSET", journal.queue.messages, Record.journal_field .. journal.id, journal.last)
+  redis.call("HSET", messages, Record.journal_field .. id, journal.last)
 end
 
 return JournalPages

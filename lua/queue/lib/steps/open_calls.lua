@@ -20,7 +20,8 @@ local dropped_bytes_max = 8192
 function OpenCalls.read(journal)
   local calls, dropped = {}, {}
   for _, call in ipairs(JournalEntry.parse_calls(JournalPages.open_text_of(journal))) do
-    table.insert(JournalEntry.section_of(call.entry) == JournalEntry.open_section and calls or dropped, call)
+    local is_open = JournalEntry.section_of(call.entry) == JournalEntry.open_section
+    table.insert(is_open and calls or dropped, call)
   end
   return calls, dropped
 end
@@ -28,9 +29,11 @@ end
 -- `suspended_ms`: when the delivery began that is suspended for exactly these calls, or 0. Returns a refusal if they do not fit.
 -- JournalPages.save writes them.
 function OpenCalls.set(journal, calls, dropped, suspended_ms)
-  local entries, bytes = { JournalEntry.calls_header(suspended_ms) }, 0
+  local entries = { JournalEntry.calls_header(suspended_ms) }
+  local bytes = 0
   for _, call in ipairs(calls) do
-    entries[#entries + 1], bytes = JournalEntry.in_section(call.entry, JournalEntry.open_section), bytes + #call.entry
+    entries[#entries + 1] = JournalEntry.in_section(call.entry, JournalEntry.open_section)
+    bytes = bytes + #call.entry
   end
   if bytes > Limits.journal_bytes_max then
     return { JOURNAL_FULL, "bytes of open sleeps and waits", Limits.journal_bytes_max }
@@ -49,33 +52,42 @@ end
 -- Matches the calls of a request, each a list of name, state, duration_ms or false, signals and is_nested, with the stored ones.
 -- Returns the open calls and the dropped ones; or nil, nil and the entry of a name that has ended or is of another kind.
 function OpenCalls.register(journal, requested, stored, dropped_before, eager_timeouts)
-  local now_ms, by_name, calls, dropped = journal.queue.now_ms, {}, {}, {}
-  for _, list in ipairs({ stored, dropped_before }) do
+  local now_ms = journal.queue.now_ms
+  local known_lists = { stored, dropped_before }
+  local unmatched = {} -- the known calls that the request has not named so far, by name
+  for _, list in ipairs(known_lists) do
     for _, call in ipairs(list) do
-      by_name[call.name] = call
+      unmatched[call.name] = call
     end
   end
+  local calls = {}
   for position, request in ipairs(requested) do
     local name, state, duration_ms, signals, is_nested = unpack(request, 1, 5)
-    local call = by_name[name]
+    local call = unmatched[name]
     if not call or call.state ~= state then
+      -- A new call may reuse the name of a dropped call, but not that of an open call or a step.
       local is_open = call and JournalEntry.section_of(call.entry) ~= JournalEntry.dropped_section
-      local taken = is_open and call.entry or JournalPages.find_step(journal, name)
-      if taken then
-        return nil, nil, JournalEntry.in_section(taken, JournalEntry.step_section)
+      local conflicting = is_open and call.entry or JournalPages.find_step(journal, name)
+      if conflicting then
+        return nil, nil, JournalEntry.in_section(conflicting, JournalEntry.step_section)
       end
-      call = JournalEntry.parse_calls(JournalEntry.build_step(name, state, now_ms, 0, signals, is_nested))[1]
+      local entry = JournalEntry.build_step(name, state, now_ms, 0, signals, is_nested)
+      call = JournalEntry.parse_calls(entry)[1]
     end
     -- By default, the timeout of a wait starts when the calls before it have ended.
     if duration_ms and call.until_ms == 0 and (state == "sleeping" or position == 1 or eager_timeouts) then
       call.until_ms = now_ms + duration_ms
       call.entry = JournalEntry.with_until(call.entry, call.until_ms)
     end
-    calls[position], by_name[name] = call, nil
+    calls[position] = call
+    unmatched[name] = nil
   end
-  for _, list in ipairs({ stored, dropped_before }) do
+  local dropped = {}
+  for _, list in ipairs(known_lists) do
     for _, call in ipairs(list) do
-      dropped[#dropped + 1] = by_name[call.name]
+      if unmatched[call.name] then
+        dropped[#dropped + 1] = unmatched[call.name]
+      end
     end
   end
   return calls, dropped
@@ -85,7 +97,8 @@ end
 local function signal_times(text)
   local sent_at = {}
   for position, signal in ipairs(JournalEntry.entries_in(text, JournalEntry.signal_section)) do
-    sent_at[(JournalEntry.parse(signal))] = JournalEntry.stored_ms_of(signal) + position / (Limits.signals_max + 1)
+    local name = JournalEntry.parse(signal)
+    sent_at[name] = JournalEntry.stored_ms_of(signal) + position / (Limits.signals_max + 1)
   end
   return sent_at
 end
@@ -100,6 +113,7 @@ local function ready_time(call, sent_at)
   for name in JournalEntry.awaited_signals(call) do
     first_at = math.min(first_at, sent_at[name] or math.huge)
   end
+  -- A signal in the millisecond of the timeout wins, whatever its fraction.
   if first_at < ends_at + 1 then
     return math.max(call.at_ms, first_at), "received"
   end
@@ -109,28 +123,34 @@ end
 -- Returns when the first of the calls is ready, its position, and the state in which it ends. Ties go by call order. `text` has
 -- the job's signals. A wait with the name `preferred` is first if it has its signal.
 function OpenCalls.first_ready(calls, text, preferred)
-  local sent_at, first_at, first, outcome = signal_times(text), math.huge, nil, nil
+  local sent_at = signal_times(text)
+  local first_at = math.huge
+  local first_position, first_state
   for position, call in ipairs(calls) do
     local ready_at, state = ready_time(call, sent_at)
     if call.name == preferred and state == "received" then
       return math.floor(ready_at), position, state
     elseif ready_at < first_at then
-      first_at, first, outcome = ready_at, position, state
+      first_at, first_position, first_state = ready_at, position, state
     end
   end
-  return math.floor(first_at), first, outcome
+  return math.floor(first_at), first_position, first_state
 end
 
 -- Makes an open call the last step. Returns its entry, or nil and a refusal. JournalPages.save writes the change.
 function OpenCalls.conclude(journal, calls, dropped, position, state)
   local call = table.remove(calls, position)
-  local entry, refusal = JournalPages.find_step(journal, call.name), nil
+  local entry = JournalPages.find_step(journal, call.name)
+  local refusal
   if not entry then
     entry = JournalEntry.with_outcome(JournalEntry.in_section(call.entry, JournalEntry.step_section), state, call.signals)
     refusal = JournalPages.add_entries(journal, JournalEntry.step_section, { entry })
   end
   refusal = refusal or OpenCalls.set(journal, calls, dropped, 0)
-  return not refusal and entry or nil, refusal
+  if refusal then
+    return nil, refusal
+  end
+  return entry
 end
 
 return OpenCalls

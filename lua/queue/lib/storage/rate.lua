@@ -64,8 +64,12 @@ end
 -- Delays a message with a claim (see queue.claim), so that it keeps its key slot and returns to the head. Those of one key return
 -- together, the last one first, which restores their order.
 local function hold_back(queue, id, key, until_ms)
-  local last = tonumber(redis.call("HGET", queue.flow, key_held_field .. key) or 0)
-  local due_at = (last > queue.now_ms and last or math.min(until_ms, queue.now_ms + held_ms_max)) - 1 / Scores.due_positions_per_ms
+  local returns_at = tonumber(redis.call("HGET", queue.flow, key_held_field .. key) or 0)
+  if returns_at <= queue.now_ms then
+    -- No other message of the key is held back.
+    returns_at = math.min(until_ms, queue.now_ms + held_ms_max)
+  end
+  local due_at = returns_at - 1 / Scores.due_positions_per_ms
   redis.call("HSET", queue.flow, key_held_field .. key, due_at)
   if not Rate.holds_back_after(queue.flow, due_at) then
     redis.call("HSET", queue.flow, held_until_field, math.ceil(due_at))
