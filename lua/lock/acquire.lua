@@ -129,6 +129,7 @@ end
 
 local options = Grant.parse_options(ARGV.detail)
 local reentered = {} -- the owner's re-entrant holds that are taken again, by the number of the lock
+local reentered_count = 0
 local blocked_number -- the number of the first lock that cannot be granted
 for number, lock in ipairs(locks) do
   local state = Hold.state_of(lock, now_ms)
@@ -146,6 +147,7 @@ for number, lock in ipairs(locks) do
     -- A hold is not taken again if its maximum hold time is over, or if it was restored only to keep others out.
     if has_permits and Lease.hold_left(own.details, now_ms) > Hold.in_doubt_ms then
       reentered[number] = own
+      reentered_count = reentered_count + 1
     end
   end
   if not reentered[number] and not Grant.try_make_room(lock, state, mode, options.permits, owner, now_ms) then
@@ -158,7 +160,7 @@ for number, lock in ipairs(locks) do
 end
 if not blocked_number then
   -- In a quarantine, an owner may only take its proven holds again.
-  if begins_in_ms > 0 and not (Tokens.is_proven(ARGV.proven, fence) and #reentered == #locks) then
+  if begins_in_ms > 0 and not (Tokens.is_proven(ARGV.proven, fence) and reentered_count == #locks) then
     return { LOCK_QUARANTINE, begins_in_ms }
   end
   for number, lock in ipairs(locks) do

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.runner import COUNTER_BITS, GENERATION, QUARANTINE_MS, Runner
+from tests.lua.runner import COUNTER_BITS, GENERATION, QUARANTINE_MS, Runner, detail
 
 MODES = ("exclusive", "shared")
 
@@ -76,3 +76,13 @@ def test_a_lost_counter_is_reported_as_fence_missing_not_as_quarantine(run: Runn
     assert run.check() == ("fence_missing", [])
     assert run.install(run.generation) == ("fence_missing", [])
     assert run.snapshot() == before
+
+
+@pytest.mark.parametrize("held", ["abcd", "abd", "bcd", "abc"])
+def test_proven_reentry_in_quarantine_needs_a_hold_on_every_lock(run: Runner, held: str) -> None:
+    run.lose_everything()
+    for resource in held:
+        run.restore("owner", GENERATION << COUNTER_BITS, resource=resource, entries=1)
+    reply = run.acquire_all("owner", "abcd", detail=detail(reentrant=True), proven=run.generation)
+    assert reply.code == ("ok" if held == "abcd" else "lock_quarantine")
+    assert run.quarantine_left_ms() > 0
