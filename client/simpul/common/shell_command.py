@@ -32,7 +32,11 @@ def _quoted_on_unix(word: str) -> str:
 
 def _as_printf(characters: str) -> str:
     """Terminals and logs would get these characters as escapes, which a shell does not read."""
-    escapes = "".join(f"\\{byte:03o}" for byte in characters.encode(errors="surrogatepass"))
+    try:
+        raw = characters.encode(errors="surrogateescape")  # the bytes of a path or an argument that is not UTF-8
+    except UnicodeEncodeError:
+        raw = characters.encode(errors="surrogatepass")
+    escapes = "".join(f"\\{byte:03o}" for byte in raw)
     return f"\"$(printf '{escapes}')\""
 
 

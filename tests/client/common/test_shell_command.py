@@ -19,6 +19,13 @@ def test_printed_command_passes_each_name_through_a_shell() -> None:
     assert output.decode().split("\0")[:-1] == ["--id", "-y", "--", *NAMES, "-x"]
 
 
+@pytest.mark.skipif(sys.platform == "win32", reason="it needs a POSIX shell")
+def test_path_that_is_not_utf_8_keeps_its_bytes() -> None:
+    path = b"gr\xf6\xdfe"
+    command = shell_command("printf %s", path.decode(errors="surrogateescape"))
+    assert subprocess.run(["sh", "-c", command], capture_output=True, check=True).stdout == path
+
+
 def test_words_with_operators_of_cmd_are_quoted_on_windows(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys, "platform", "win32")
     words = ["shop/a~1", "a&b", 'say "x"', "a b\\", ""]
