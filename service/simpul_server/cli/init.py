@@ -1,7 +1,6 @@
 """`simpul init`: writes the files that turn bare hosts into a cluster."""
 
 import re
-import shlex
 import shutil
 from ipaddress import IPv4Address
 from pathlib import Path
@@ -9,6 +8,7 @@ from urllib.parse import parse_qsl
 
 import click
 from click.core import ParameterSource
+from simpul.common.shell_command import quoted
 
 from simpul_server.cli.common import Failure, Misuse, OperatorCommand, checked_redis_url
 from simpul_server.cli.host.redis_setup import DEFAULT_MAXMEMORY
@@ -143,7 +143,7 @@ def init(*, hosts: tuple[Host, ...], names: tuple[str, ...], redis_url: str | No
     click.echo("Copy each folder and the wheel of Simpul to its host, and run there as root, in this order:")
     for host in hosts:
         click.echo(f"  on {host.address}: sh {host.node_id}/install.sh simpul-*.whl")
-    click.echo(f"To operate the cluster from this shell: . {shlex.quote(str(out / 'operator.env'))}")
+    click.echo(f"To operate the cluster from this shell: . {quoted(str(out / 'operator.env'))}")
 
 
 def _write_cluster(cluster: Cluster, out: Path) -> None:

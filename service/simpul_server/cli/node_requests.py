@@ -2,7 +2,6 @@
 
 import json
 import os
-import shlex
 import ssl
 import uuid
 from collections.abc import Callable, Iterable
@@ -16,6 +15,7 @@ from urllib.parse import urljoin, urlsplit, urlunsplit
 
 import click
 from simpul.common.saved_text import trimmed
+from simpul.common.shell_command import quoted
 from simpul.transport.api_key import find_key, headers_with
 from simpul.transport.nodes import addresses
 
@@ -196,7 +196,7 @@ def from_each(node: Node, urls: Iterable[str], path: str, timeout_s: float) -> d
 
 def in_container(*words: str, voter: int = 0) -> str:
     """Two indented lines that run `simpul WORDS` beside a voter of the shipped Compose file and manifests."""
-    command = shlex.join(["simpul", *words])
+    command = " ".join(map(quoted, ["simpul", *words]))
     return (
         f"  docker compose -f docker/docker-compose.yml exec -T n{voter + 1} {command}\n"
         f"  kubectl exec simpul-{voter} -- {command}"

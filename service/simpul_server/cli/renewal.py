@@ -7,6 +7,7 @@ from pathlib import Path
 
 import click
 from cryptography import x509
+from simpul.common.shell_command import quoted
 
 from simpul_server.cli.common import Failure, note
 from simpul_server.tls import private_authority
@@ -167,5 +168,5 @@ def _write_scripts(folder: Path, hosts: list[Path], done: str) -> None:
             key=shlex.quote((host / "node-key.pem").read_text(encoding="ascii")),
         )
         script.write_text(text, encoding="ascii", newline="\n")
-        commands.append(f"  ssh root@{addresses[0]} sh < {shlex.quote(str(script))}")
+        commands.append(f"  ssh root@{addresses[0]} sh < {quoted(str(script))}")
     click.echo("\n".join([f"{done} Install the files, on one host after the other:", *commands]))

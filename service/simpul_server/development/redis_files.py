@@ -1,9 +1,10 @@
 """The files of a local Redis: which server can read them, and whether they are damaged."""
 
 import re
-import shlex
 import subprocess
 from pathlib import Path
+
+from simpul.common.shell_command import quoted
 
 _PARTS = "appendonlydir"
 """Since Redis 7, the AOF has several parts in this folder. Redis 6.2 does not look there, and would start empty."""
@@ -40,7 +41,8 @@ def damage_report(program: Path, folder: Path, last_lines: str) -> str:
     if rejected is not None and rejected == _last_part(folder):
         checker = program.with_name(program.name.replace("-server", "-check-aof"))
         # The checker of Valkey 9 rejects its own snapshot if it is given the manifest.
-        command = shlex.join([str(checker) if checker.exists() else checker.name, "--fix", str(rejected)])
+        executable = str(checker) if checker.exists() else checker.name
+        command = f"{quoted(executable)} --fix {quoted(str(rejected))}"
         return (
             f"{rejected} is damaged, as can happen in a power failure. Keep a copy, run this command, and start again. "
             f"It discards the writes from the damage on, and first shows how many bytes that is:\n    {command}"

@@ -2,13 +2,14 @@
 
 import json
 import re
-import shlex
 import shutil
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
+
+from simpul.common.shell_command import quoted
 
 from simpul_server.cli.common import note
 
@@ -85,7 +86,7 @@ def rotate(folder: Path, earlier: Sequence[Backup], keep: int | None) -> None:
             note(f"{subject}, and is deleted now. To protect such a backup, keep at least 2")
             link.unlink()
         else:
-            note(f"{subject}, and is protected. When you no longer need it, run: rm {shlex.quote(str(link))}")
+            note(f"{subject}, and is protected. When you no longer need it, run: rm {quoted(str(link))}")
     if keep:
         by_priority = sorted(earlier, key=lambda backup: (backup.path.name == protected, backup.path), reverse=True)
         for backup in by_priority[keep - 1 :]:
