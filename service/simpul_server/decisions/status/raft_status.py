@@ -104,7 +104,7 @@ def _peers(member: Member, now_s: float) -> dict[str, RaftPeer]:
     peers = {}
     for url, node in member.by_url().items():
         known, connected = states.get(node), member.transport.peers.get(node)
-        heard_at = connected.heard_at if connected is not None else 0.0
+        last_contact = connected.last_contact if connected is not None else 0.0
         peers[url] = RaftPeer(
             is_self=node == member.id,
             name=member.name_of(node),
@@ -112,6 +112,6 @@ def _peers(member: Member, now_s: float) -> dict[str, RaftPeer]:
             match=known.match if known else None,
             next=known.next if known else None,
             mode=known.mode if known else None,
-            last_contact_ms=round((now_s - heard_at) * 1000) if heard_at else None,
+            last_contact_ms=round((now_s - last_contact) * 1000) if last_contact else None,
         )
     return peers

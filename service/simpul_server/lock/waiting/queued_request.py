@@ -4,7 +4,7 @@ import asyncio
 import logging
 import math
 from collections.abc import Awaitable, Callable
-from typing import Generic, NamedTuple, Protocol, TypeVar
+from typing import Generic, Literal, NamedTuple, Protocol, TypeVar
 
 from simpul_server.api.scope import Access
 from simpul_server.errors import SimpulError
@@ -38,10 +38,19 @@ It can safely be repeated. If the locks are not taken, the reply is that of lua/
 """
 
 
+_FirstCall = Literal["unknown", "refused", "executed"]
+"""The outcome of a request's first call to Redis. Only `refused` proves that it has joined no queue."""
+
+
 class _Place(NamedTuple):
     position: int
     left_ms: int
     behind: bytes = b""
+
+
+_PLACES_OF_UPGRADE = (_Place(position=1, left_ms=1),)
+"""The reply to an upgrade has no places, because an upgrade is first in the queue. The hand-over that starts in 1 ms
+finds out when the other readers are gone."""
 
 
 class QueuedRequest(Generic[Result]):
@@ -64,14 +73,16 @@ class QueuedRequest(Generic[Result]):
         self._call = call
         self._deadline = deadline
         self._recheck_at = math.inf
-        self._has_called = self._was_refused = False
+        self._first_call: _FirstCall = "unknown"
         self._parked = waiting.park(locks, waiter, owner, access, is_standby=is_standby)
         self._parked.wake()  # it joins its queues at once
 
     def leave(self) -> bool:
         """Stop waiting. Returns whether the request must be withdrawn. That is not so if its first call changed
         nothing, or if a retry of it waits on this node in the same places."""
-        return self._waiting.leave(self._parked) and (not self._was_refused or self._parked.shares_places)
+        is_last_in_its_places = self._waiting.leave(self._parked)
+        may_be_queued = self._first_call != "refused" or self._parked.shares_places
+        return is_last_in_its_places and may_be_queued
 
     async def wait_for_result(self, until: float) -> Result | None:
         """Wait for the grant of all locks, or for a refusal, and return that result.
@@ -89,27 +100,28 @@ class QueuedRequest(Generic[Result]):
                 return result
 
     async def _attempt(self) -> Result | None:
-        now, parked = asyncio.get_running_loop().time(), self._parked
+        """Call Redis once. Returns None if the request must keep waiting."""
+        now = asyncio.get_running_loop().time()
         self._recheck_at = now + _RECHECK_INTERVAL_S if len(self._locks) > 1 else math.inf
+        wait_ms = max(1, round((self._deadline - now) * 1000))
         try:
-            result = await self._call(max(1, round((self._deadline - now) * 1000)))
+            result = await self._call(wait_ms)
         except SimpulError as error:
-            if not self._has_called:
-                self._was_refused = error.changed_nothing
+            if self._first_call != "executed":
+                self._first_call = "refused" if error.changed_nothing else "unknown"
                 raise
             log.debug("will retry the wait for %r: %s", self._locks[0].lock, error.detail)
-            parked.is_queued = False  # so the session renewal wakes it again, once a second
+            self._parked.is_queued = False  # so the session renewal wakes it again, once a second
             return None
-        self._has_called = True
+        self._first_call = "executed"
         if result.reply.code == "lock_quarantine":
-            parked.is_queued = False  # a repeated request, whose grant is valid again after the quarantine
+            self._parked.is_queued = False  # a repeated request, whose grant is valid again after the quarantine
             return None
         if result.reply.code != WAITS:
             return result
-        # The reply to an upgrade has no places, because an upgrade is first in the queue. The hand-over that starts in
-        # 1 ms finds out when the other readers are gone.
-        places = getattr(result.reply, "places", (_Place(1, 1),))
-        self._waiting.joined(parked, tuple([place.position for place in places]), places[0].behind)
+        places = getattr(result.reply, "places", _PLACES_OF_UPGRADE)
+        positions = [place.position for place in places]
+        self._waiting.joined(self._parked, tuple(positions), places[0].behind)
         for lock, place in zip(self._locks, places, strict=True):
             if place.left_ms:
                 self._waiting.hand_over_in(lock.lock, place.left_ms)

@@ -13,7 +13,7 @@ import logging
 from collections import Counter, deque
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass, field
-from enum import IntEnum
+from enum import IntEnum, StrEnum
 
 from simpul_server.error_registry import RaftDiskReplaced, RaftMessageInvalid, RaftStranger
 from simpul_server.errors import SimpulError
@@ -89,7 +89,8 @@ class Events:
     unreachable: Callable[[NodeId], None]
     snapshot_ended: Callable[[NodeId, bool], None]
     admit: Callable[[NodeId, str], bool]
-    """Whether messages of a member with this disk may be accepted now. Raises RaftDiskReplaced."""
+    """Registers the disk of a member if it is new. Returns whether the member's messages may be accepted, which they
+    may not during the registration. Raises RaftDiskReplaced."""
     disk_of: Callable[[NodeId], str]
     """The disk by which a member is known; empty before the first contact."""
 
@@ -127,7 +128,7 @@ class Outgoing:
         self._bytes += wire.size_of(message)
         while len(queue) > QUEUE_MESSAGES_MAX or (self._bytes > QUEUE_BYTES_MAX and len(queue) > 1):
             self._bytes -= wire.size_of(queue.popleft())
-            self._peer.dropped()
+            self._peer.report_loss()
         self._filled.set()
         if self._task is None:
             self._task = background.start(self._run(), f"raft to {self._peer.url} ({self._lane.name.lower()})")
@@ -157,12 +158,21 @@ class Outgoing:
                 break
         self._bytes -= size
         if not self._queue:
-            self._bytes = 0
+            self._bytes = 0  # `put` does not subtract the messages that it replaces
             self._filled.clear()
         return taken
 
     async def stop(self) -> None:
         await background.stop(self._task)
+
+
+class _PeerState(StrEnum):
+    """The outcome of the last request to a peer. Each change is logged with these words."""
+
+    REACHABLE = "is reachable again"
+    SILENT = "does not respond"
+    REFUSING = "refuses this node"
+    INVALID = "sent an invalid response"
 
 
 class Peer:
@@ -171,12 +181,13 @@ class Peer:
     def __init__(self, transport: Transport, url: NodeId) -> None:
         self.url = url
         self.parked: dict[int, asyncio.Future[list[Message]]] = {}
-        self.heard_at = 0.0
+        """By lane: the request of this peer that waits for replies to return in its response."""
+        self.last_contact = 0.0
         """The event loop's time of the last contact; 0 before the first time."""
         self._transport = transport
         self._lanes = {lane: Outgoing(self, lane) for lane in Lane}
         self._assembly = wire.Assembly()
-        self._trouble = ""
+        self._state = _PeerState.REACHABLE
 
     def connect(self) -> Connection:
         connect_s = CONNECT_DEADLINES * self._transport.deadline_s
@@ -186,18 +197,22 @@ class Peer:
         """Send each message in the cheapest way: in the response to a waiting request of that member, or through its
         lane.
         """
-        home: dict[int, list[Message]] = {}
+        replies_by_lane: dict[int, list[Message]] = {}
         for message in messages:
             lane = _LANE_OF.get(type(message), Lane.VOTES)
-            way = lane if lane in self.parked else next(iter(self.parked), None)
-            if way is None or not isinstance(message, _REPLIES):
-                self._lanes[lane].put(message)
+            if self.parked and isinstance(message, _REPLIES):
+                parked_lane = lane if lane in self.parked else next(iter(self.parked))
+                replies_by_lane.setdefault(parked_lane, []).append(message)
             else:
-                home.setdefault(way, []).append(message)
-        for way, piggybacked in home.items():
-            parked = self.parked.pop(way)
-            if not parked.done():
-                parked.set_result(piggybacked)
+                self._lanes[lane].put(message)
+        for parked_lane, replies in replies_by_lane.items():
+            self._respond(parked_lane, replies)
+
+    def _respond(self, lane: int, replies: list[Message]) -> None:
+        """Complete the parked request of a lane, if there is one."""
+        parked = self.parked.pop(lane, None)
+        if parked is not None and not parked.done():
+            parked.set_result(replies)
 
     async def exchange(self, connection: Connection, lane: Lane, messages: list[object]) -> bool:
         """Send one request, and handle the messages in its response. Returns False if it did not arrive or was
@@ -210,20 +225,21 @@ class Peer:
         try:
             response = await connection.post(path, body, transport.deadline_s)
             if response.refusal:
-                raise _Refusal(response.text)
+                self._on_failure(_PeerState.REFUSING, response.text)
+                return False
             parcel = wire.decode(response.body)
-            transport.check(parcel, self.url)
-            if transport.admits(parcel):
-                self._deliver(parcel)
+            transport.on_parcel(parcel, self.url)
+            if transport.events.admit(parcel.sender, parcel.disk):
+                self.deliver(parcel)
         except Unreachable as error:
-            return self._failed("does not respond", str(error))
-        except _Refusal as refusal:
-            return self._failed("refuses this node", str(refusal))
+            self._on_failure(_PeerState.SILENT, str(error))
+            return False
         except (WireError, SimpulError) as error:
-            return self._failed("sent an invalid response", str(error))
-        if self._trouble:
-            self._trouble = ""
-            log.info("%s is reachable again", transport.name_of(self.url))
+            self._on_failure(_PeerState.INVALID, str(error))
+            return False
+        if self._state is not _PeerState.REACHABLE:
+            self._state = _PeerState.REACHABLE
+            log.info("%s %s", transport.name_of(self.url), self._state)
         return True
 
     async def send_snapshot(self, connection: Connection, message: InstallSnapshot) -> None:
@@ -239,19 +255,15 @@ class Peer:
                 self._transport.events.snapshot_ended(self.url, True)
                 return
 
-    def on_request(self, parcel: Parcel, hold: bool) -> asyncio.Future[list[Message]] | None:
-        """Handle the messages of a request. With `hold`, returns a future for the replies."""
-        waiting: asyncio.Future[list[Message]] | None = None
-        if hold:
-            left = self.parked.pop(parcel.lane, None)
-            if left is not None and not left.done():
-                left.set_result([])  # its sender has given it up, or it would not have sent the next one
-            waiting = self.parked[parcel.lane] = asyncio.get_running_loop().create_future()
-        self._deliver(parcel)
-        return waiting
+    def park(self, lane: int) -> asyncio.Future[list[Message]]:
+        """Let a request wait for replies. The sender has given up its previous one, or it would not have sent this."""
+        self._respond(lane, [])
+        self.parked[lane] = asyncio.get_running_loop().create_future()
+        return self.parked[lane]
 
-    def _deliver(self, parcel: Parcel) -> None:
-        self.heard_at = asyncio.get_running_loop().time()
+    def deliver(self, parcel: Parcel) -> None:
+        """Pass the messages of a parcel to the core. Raises WireError."""
+        self.last_contact = asyncio.get_running_loop().time()
         for received in parcel.messages:
             if isinstance(received, SnapshotChunk):
                 whole = self._assembly.add(received, self.url, parcel.to)
@@ -261,29 +273,20 @@ class Peer:
             else:
                 self._transport.events.message(wire.from_wire(received, self.url, parcel.to))
 
-    def dropped(self) -> None:
+    def report_loss(self) -> None:
         self._transport.counts.failures[self.url] += 1
         self._transport.events.unreachable(self.url)
 
-    def _failed(self, trouble: str, why: str) -> bool:
-        transport = self._transport
-        transport.counts.failures[self.url] += 1
-        if trouble != self._trouble:
-            self._trouble = trouble
-            log.warning("%s %s: %s", transport.name_of(self.url), trouble, why)
-        transport.events.unreachable(self.url)
-        return False
+    def _on_failure(self, state: _PeerState, reason: str) -> None:
+        if state is not self._state:
+            self._state = state
+            log.warning("%s %s: %s", self._transport.name_of(self.url), state, reason)
+        self.report_loss()
 
     async def stop(self) -> None:
-        for parked in self.parked.values():
-            if not parked.done():
-                parked.set_result([])
-        self.parked.clear()
+        for parked_lane in list(self.parked):
+            self._respond(parked_lane, [])
         await asyncio.gather(*(lane.stop() for lane in self._lanes.values()))
-
-
-class _Refusal(Exception):
-    """The refusal of the other member."""
 
 
 class Transport:
@@ -338,12 +341,13 @@ class Transport:
             parcel = wire.decode(body)
         except WireError as error:
             raise RaftMessageInvalid(reason=str(error)) from None
-        self.check(parcel, sender)
+        self.on_parcel(parcel, sender)
         peer = self._peer(parcel.sender)
         piggybacked: list[Message] = []
-        if self.admits(parcel) and not self._stopped:
+        if self.events.admit(parcel.sender, parcel.disk) and not self._stopped:
+            waiting = None if parcel.lane == Lane.SNAPSHOTS else peer.park(parcel.lane)
             try:
-                waiting = peer.on_request(parcel, hold=parcel.lane != Lane.SNAPSHOTS)
+                peer.deliver(parcel)
             except WireError as error:
                 raise RaftMessageInvalid(reason=str(error)) from None
             if waiting is not None:
@@ -367,9 +371,17 @@ class Transport:
         known = self.events.disk_of(to)
         return Parcel(wire.VERSION, identity.cluster, identity.node, identity.disk, to, known, lane, messages)
 
-    def check(self, parcel: Parcel, sender: NodeId) -> None:
-        """Raises RaftStranger for a parcel of another cluster, or one that is not from the member `sender` to this one.
-        Raises RaftDiskReplaced if the parcel is for another disk than this node has."""
+    def on_parcel(self, parcel: Parcel, sender: NodeId) -> None:
+        """Update `expected_disk`. Raises RaftStranger, and RaftDiskReplaced if the parcel is for another disk."""
+        self._check_addresses(parcel, sender)
+        mine = self._identity
+        self.expected_disk = "" if parcel.to_disk == mine.disk else parcel.to_disk
+        if self.expected_disk:
+            # The sender relies on promises of another disk. Its messages make no sense to this one.
+            raise RaftDiskReplaced(sender=mine.node, disk=mine.disk, known=parcel.to_disk)
+
+    def _check_addresses(self, parcel: Parcel, sender: NodeId) -> None:
+        """Raises RaftStranger for a parcel of another cluster, or one that is not from `sender` to this node."""
         mine = self._identity
         if parcel.cluster != mine.cluster:
             raise RaftStranger(sender=parcel.sender, reason=f"it belongs to cluster {parcel.cluster}")
@@ -377,16 +389,6 @@ class Transport:
             raise RaftStranger(sender=parcel.sender, reason=f"it takes this node for {parcel.to}")
         if parcel.sender != sender:
             raise RaftStranger(sender=parcel.sender, reason=f"it came from {sender}")
-        self.expected_disk = "" if parcel.to_disk == mine.disk else parcel.to_disk
-        if self.expected_disk:
-            # The sender relies on promises of another disk. Its messages make no sense to this one.
-            raise RaftDiskReplaced(sender=mine.node, disk=mine.disk, known=parcel.to_disk)
-
-    def admits(self, parcel: Parcel) -> bool:
-        """Whether the sender's messages can be accepted; False while its disk is being registered. Raises
-        RaftDiskReplaced.
-        """
-        return self.events.admit(parcel.sender, parcel.disk)
 
     async def stop(self) -> None:
         """Send nothing more, and complete the waiting requests."""
