@@ -90,7 +90,9 @@ def _assigned_among(cluster: TimedCluster, leader: TimedNode) -> int:
 
     async def count() -> int:
         state = leader.node.context.member.machine.state
-        able = leader.node.context.authority.reconciler.node_statuses.able_owners(state)
+        statuses = leader.node.context.authority.reconciler.node_statuses
+        statuses.track_redis_access(state)
+        able = statuses.able_owners(state)
         return len(able) if state.owners == owners_among(able) else 0
 
     return cluster.result(leader.node.machine.start(count()))

@@ -60,6 +60,8 @@ class NodeLeases(Protocol):
 
     def granted_until(self, state: State, without: Collection[NodeId]) -> float: ...
 
+    def track_generation(self, state: State) -> None: ...
+
     def old_leases_left_ms(self, state: State, without: Collection[NodeId]) -> int: ...
 
 
@@ -168,6 +170,7 @@ class Restoration:
         state, now = self._machine.state, steady_s()
         if not state.setting("quarantine"):
             return 0
+        self._node_statuses.track_generation(state)
         other_nodes_ms = self._node_statuses.old_leases_left_ms(state, restored.nodes)
         return quarantine.unrestored_leases_ms(restored, other_nodes_ms, now)
 

@@ -1,4 +1,7 @@
-"""The leader's view of the nodes: the last report of each, and when it arrived. No I/O except for the clock."""
+"""The leader's view of the nodes: the last report of each, and when it arrived. No I/O except for the clock.
+
+Only `take_over`, `record` and the methods `track_…` change it.
+"""
 
 from collections.abc import Callable, Collection
 from math import ceil, inf
@@ -16,6 +19,17 @@ class ReceivedReport(NamedTuple):
     at: float
 
 
+class _FirstSeen(NamedTuple):
+    """When this node first saw a value of the replicated state."""
+
+    value: int
+    at: float
+
+    def age_s(self, value: int, now: float) -> float:
+        """How long this node has known `value`. Any other value counts as new, which only makes a wait longer."""
+        return now - self.at if value == self.value else 0.0
+
+
 class NodeStatuses:
     def __init__(self, clock: Callable[[], float]) -> None:
         """`clock` returns seconds and never goes back. Only differences between its values have a meaning."""
@@ -25,10 +39,11 @@ class NodeStatuses:
         not know of."""
         self.latest: dict[NodeId, ReceivedReport] = {}
         self._extended_at: dict[NodeId, float] = {}
+        """When this leader last extended the delegation of each node."""
         self._cut_off_since: dict[NodeId, float] = {}
         """Nodes that cannot reach a Redis primary which another node reaches, and since when."""
-        self._generation = (0, self.taken_at)
-        self._delegation = (-1, self.taken_at)
+        self._generation = _FirstSeen(0, self.taken_at)
+        self._delegation = _FirstSeen(-1, self.taken_at)
         """The index of the decision that set `delegation_ms`, and when this node first knew of it."""
 
     def take_over(self) -> None:
@@ -37,7 +52,7 @@ class NodeStatuses:
         self.latest.clear()
         self._extended_at.clear()
         self._cut_off_since.clear()
-        self._generation = (0, self.taken_at)
+        self._generation = _FirstSeen(0, self.taken_at)
 
     def record(self, report: Report, state: State) -> bool:
         """Store a report. Returns True if it differs from the node's previous one."""
@@ -48,6 +63,31 @@ class NodeStatuses:
         if report.generation >= state.generation:
             self._extended_at[report.node] = now
         return before is None or _significant_fields(before.report) != _significant_fields(report)
+
+    def track_redis_access(self, state: State) -> None:
+        """Note which nodes cannot reach a primary that a live node reaches. Call this before `able_owners`."""
+        blessed = {primary.run_id for primary in state.primaries}
+        reached = {node: blessed.intersection(latest.report.run_ids) for node, latest in self.latest.items()}
+        reachable = {run_id for node in self.live(state) for run_id in reached[node]}
+        now = self._clock()
+        for node, run_ids in reached.items():
+            if reachable <= run_ids:
+                self._cut_off_since.pop(node, None)
+            elif node not in self._cut_off_since:
+                # A node without partitions gets none until it reaches Redis.
+                has_grace_period = not state.owners or node in state.owners
+                self._cut_off_since[node] = now if has_grace_period else -inf
+
+    def track_generation(self, state: State) -> None:
+        """Start the timer of a new generation. Call this before `old_leases_left_ms`."""
+        if state.generation != self._generation.value:
+            self._generation = _FirstSeen(state.generation, self._clock())
+
+    def track_delegation(self, state: State) -> None:
+        """Start the timer of a shortened delegation. Call this before `outlived_delegation`."""
+        is_shortened = state.delegation_most_ms() != state.setting("delegation_ms")
+        if is_shortened and state.delegation_index != self._delegation.value:
+            self._delegation = _FirstSeen(state.delegation_index, self._clock())
 
     def live(self, state: State) -> tuple[NodeId, ...]:
         """Registered nodes that reported within the setting owner_silent_ms."""
@@ -60,18 +100,11 @@ class NodeStatuses:
 
         A restart of Redis affects all nodes, so it takes no partition from its owner.
         """
-        live, now = self.live(state), self._clock()
-        blessed = {primary.run_id for primary in state.primaries}
-        reached = {node: blessed.intersection(latest.report.run_ids) for node, latest in self.latest.items()}
-        reachable = {run_id for node in live for run_id in reached[node]}
-        self._cut_off_since = {
-            # A node without partitions gets none until it reaches Redis.
-            node: self._cut_off_since.get(node, now if not state.owners or node in state.owners else -inf)
-            for node, run_ids in reached.items()
-            if not reachable <= run_ids
-        }
-        since = now - state.setting("owner_silent_ms") / 1000
-        return tuple(node for node in live if self._cut_off_since.get(node, now) >= since) or live
+        live = self.live(state)
+        since = self._clock() - state.setting("owner_silent_ms") / 1000
+        cut_off = {node for node, cut_off_at in self._cut_off_since.items() if cut_off_at < since}
+        able = tuple(node for node in live if node not in cut_off)
+        return able or live
 
     def voter_with_redis(self, state: State, voters: Collection[NodeId], *, blessed: bool) -> NodeId | None:
         """A live voter that is connected to Redis, according to its last report. With `blessed`, this must be a Redis
@@ -111,11 +144,9 @@ class NodeStatuses:
     def all_wait_for_in_sync(self, state: State) -> bool:
         """Whether every node that may grant locks has reported that it waits for the decided in-sync replicas."""
         since = self._clock() - state.delegation_most_ms() / 1000 * DRIFT_FACTOR
-        return all(
-            self._extended_at.get(node, self.taken_at) < since
-            or (node in self.latest and self.latest[node].report.in_sync_index >= state.in_sync_index)
-            for node in state.nodes
-        )
+        granting = {node for node in state.nodes if self._last_extension(node) >= since}
+        waiting = {node for node, latest in self.latest.items() if latest.report.in_sync_index >= state.in_sync_index}
+        return granting <= waiting
 
     def working_with(self, state: State) -> list[NodeId]:
         """The live nodes that have reported the current generation."""
@@ -130,7 +161,7 @@ class NodeStatuses:
         """The last moment at which the other nodes may have granted a lease that can still run; 0 if none can."""
         delegation_s = state.delegation_most_ms() / 1000 * DRIFT_FACTOR
         nodes = [node for node in state.nodes if node not in without and self._left_ms(node, state)]
-        return max([0.0, *(self._extended_at.get(node, self.taken_at) + delegation_s for node in nodes)])
+        return max([0.0, *(self._last_extension(node) + delegation_s for node in nodes)])
 
     def old_leases_left_ms(self, state: State, without: Collection[NodeId] = ()) -> int:
         """How long leases of older generations can still run, at most, apart from those of the nodes in `without`.
@@ -140,21 +171,25 @@ class NodeStatuses:
         length. The node's clock may be slow and this one's fast, which is added to these times. Reported times already
         include this allowance.
         """
-        if state.generation != self._generation[0]:
-            self._generation = (state.generation, self._clock())
-        held_ms = state.generations[-1].hold_ms if state.generations else 0
-        taken_over_ms = ceil(held_ms * DRIFT_FACTOR - (self._clock() - self._generation[1]) * 1000)
-        return max(0, taken_over_ms, *(self._left_ms(node, state) for node in state.nodes if node not in without))
+        adopted_lease_ms = state.generations[-1].hold_ms if state.generations else 0
+        generation_age_s = self._generation.age_s(state.generation, self._clock())
+        adopted_left_ms = ceil(adopted_lease_ms * DRIFT_FACTOR - generation_age_s * 1000)
+        nodes_left_ms = [self._left_ms(node, state) for node in state.nodes if node not in without]
+        return max(0, adopted_left_ms, *nodes_left_ms)
 
     def has_outlived_leases(self, node: NodeId, state: State) -> bool:
         """Whether all leases that `node` granted must have ended, whatever their generation. This stays true only
         for a node that gets no more delegation."""
         if state.have_leases_expired(node):
             return True
-        granted_s = (state.delegation_most_ms() + state.cover(node).lease_ms) / 1000
-        return self._clock() - self._extended_at.get(node, self.taken_at) > granted_s * DRIFT_FACTOR
+        return self._clock() - self._last_extension(node) > _lease_horizon_s(node, state)
+
+    def _last_extension(self, node: NodeId) -> float:
+        """The latest time at which any leader may have extended the node's delegation."""
+        return self._extended_at.get(node, self.taken_at)
 
     def _left_ms(self, node: NodeId, state: State) -> int:
+        """How long the node's leases of older generations can still run."""
         if state.have_leases_expired(node):
             return 0
         now = self._clock()
@@ -162,8 +197,7 @@ class NodeStatuses:
         if latest is not None and latest.report.generation == state.generation:
             left_s = latest.report.old_leases_ms / 1000 - (now - latest.at)
         else:
-            granted_s = (state.delegation_most_ms() + state.cover(node).lease_ms) / 1000
-            left_s = granted_s * DRIFT_FACTOR - (now - self._extended_at.get(node, self.taken_at))
+            left_s = _lease_horizon_s(node, state) - (now - self._last_extension(node))
         return max(0, ceil(left_s * 1000))
 
     def outlived_delegation(self, state: State) -> ChangeSetting | None:
@@ -176,12 +210,15 @@ class NodeStatuses:
         longest_ms, decided_ms = state.delegation_most_ms(), state.setting("delegation_ms")
         if longest_ms == decided_ms:
             return None
-        if state.delegation_index != self._delegation[0]:
-            self._delegation = (state.delegation_index, self._clock())
         granted_ms = longest_ms + max((state.cover(node).lease_ms for node in state.nodes), default=0)
-        if (self._clock() - self._delegation[1]) * 1000 <= granted_ms * DRIFT_FACTOR:
+        if self._delegation.age_s(state.delegation_index, self._clock()) * 1000 <= granted_ms * DRIFT_FACTOR:
             return None
         return ChangeSetting("delegation_ms", decided_ms, expected=state.delegation_index)
+
+
+def _lease_horizon_s(node: NodeId, state: State) -> float:
+    """How long after the last extension of its delegation a node's leases can run."""
+    return (state.delegation_most_ms() + state.cover(node).lease_ms) / 1000 * DRIFT_FACTOR
 
 
 def _significant_fields(report: Report) -> tuple[object, ...]:

@@ -339,12 +339,14 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             log.warning("This node's Redis %s; leadership %s", problem, "handed over" if handed else "kept")
 
     async def _forget_longer_delegations(self) -> None:
+        self.node_statuses.track_delegation(self._machine.state)
         command = self.node_statuses.outlived_delegation(self._machine.state)
         if command is not None:
             await self._decisions.propose(command)
 
     async def _assign_partitions(self) -> None:
         state = self._machine.state
+        self.node_statuses.track_redis_access(state)
         able = self.node_statuses.able_owners(state)
         if not able or not self.node_statuses.is_settled(state):
             return

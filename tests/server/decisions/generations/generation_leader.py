@@ -55,6 +55,9 @@ class Leader:
         self.checks, self.restoration = self.control._checks, self.control._restoration
         self.control.take_over(lambda: True)
 
+    def track_generation(self, _):
+        return
+
     def old_leases_left_ms(self, _, without):
         return 0 if without else self.hold_ms
 

@@ -218,6 +218,9 @@ class History:
         holds = [KnownHold(p.lock + b"held", b"alice", 7, "exclusive", **lease) for p in self.redis.keys.partitions]
         return [] if self.is_node_silent else [(self.now_s, Page(holds, self.forgotten_ms, 0))]
 
+    def track_generation(self, _):
+        return
+
     def old_leases_left_ms(self, _, without=()):
         return 0 if without else 2 * HOUR_MS
 

@@ -127,6 +127,9 @@ class Scenario(History):
         self._print(f"ask the node for its holds -> {'ok' if pages else 'no response'}")
         return pages
 
+    def track_generation(self, _):
+        return
+
     def old_leases_left_ms(self, _, without=()):
         return 0 if without else self._old_leases_ms
 

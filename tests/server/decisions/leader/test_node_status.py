@@ -113,15 +113,20 @@ def test_a_longer_delegation_counts_until_every_lease_granted_under_it_has_ended
     state.settings["delegation_ms"], state.delegation_longest_ms, state.delegation_index = 1_000, 600_000, 7
     state.covers[TWO] = Cover(90_000, 5)
     node_statuses = NodeStatuses(clock)
+    node_statuses.track_delegation(state)
     assert node_statuses.outlived_delegation(state) is None
     clock.now += 600 + 90
+    node_statuses.track_delegation(state)
     assert node_statuses.outlived_delegation(state) is None
     clock.now += 0.001
+    node_statuses.track_delegation(state)
     assert node_statuses.outlived_delegation(state) == ChangeSetting("delegation_ms", 1_000, expected=7)
     state.delegation_index = 9
+    node_statuses.track_delegation(state)
     assert node_statuses.outlived_delegation(state) is None, "it was changed and set back meanwhile"
     state.delegation_longest_ms = 1_000
     clock.now += 1_000
+    node_statuses.track_delegation(state)
     assert node_statuses.outlived_delegation(state) is None, "there is no longer one"
 
 
@@ -154,12 +159,16 @@ def test_leases_of_an_adopted_cluster_quarantine_locks_for_their_length() -> Non
     clock.now += 100
     for node in (ONE, TWO):
         node_statuses.record(report(node), state)
+    assert node_statuses.old_leases_left_ms(state) == 20_000, "its timer has not started"
+    node_statuses.track_generation(state)
     assert node_statuses.old_leases_left_ms(state) == 20_000
     clock.now += 15
+    node_statuses.track_generation(state)
     assert node_statuses.old_leases_left_ms(state) == 5_000
     node_statuses.take_over()
     for node in (ONE, TWO):
         node_statuses.record(report(node), state)
+    node_statuses.track_generation(state)
     assert node_statuses.old_leases_left_ms(state) == 20_000, "each term counts from its own beginning"
 
 
@@ -182,6 +191,7 @@ def test_node_without_a_redis_that_another_reaches_stops_owning_partitions() -> 
     def able(*reaching: str) -> tuple[str, ...]:
         for node in (ONE, TWO):
             node_statuses.record(connected(node, *(["r"] if node in reaching else ["other"])), state)
+        node_statuses.track_redis_access(state)
         return node_statuses.able_owners(state)
 
     assert able() == (ONE, TWO), "nobody would do better"
@@ -208,6 +218,7 @@ def test_node_without_one_of_several_primaries_owns_no_partitions_unless_all_lac
         for _ in range(2):
             node_statuses.record(connected(ONE, *of_one), state)
             node_statuses.record(connected(TWO, *of_two), state)
+            node_statuses.track_redis_access(state)
             found = node_statuses.able_owners(state)
             clock.now += 4
         return found
