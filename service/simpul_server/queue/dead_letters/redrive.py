@@ -29,6 +29,7 @@ from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
 from simpul_server.queue.dead_letters.letters import source_topic_of
+from simpul_server.queue.dead_letters.redrive_moves import RedriveMoves
 from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX, RedriveNotes, SkippedJob, first_skipped
 from simpul_server.queue.elsewhere import Elsewhere, listed_topics, visible
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids
@@ -114,7 +115,8 @@ async def redrive(queues: QueueContext, request: RedriveRequest, caller: Caller)
     if skipped:
         response.skipped, response.skipped_jobs = len(skipped), first_skipped(skipped)
     response.child_topics = visible(caller.access, run.notes.child_topics) or UNSET
-    response.refused, response.blocked = len(run.notes.refused) or UNSET, run.blocked or UNSET
+    response.refused = len(run.notes.refused) or UNSET
+    response.blocked = run.blocked or UNSET
     response.warning = " ".join(run.warnings()) or UNSET
     whereabouts = Whereabouts(queues, request.topic, request.subscription, caller.access)
     if request.ids is None:
@@ -189,17 +191,15 @@ class _Redrive:
             encode_name("to", request.to)
         elif count:
             self._redriven += (await revive(leaves_sent=1)).kicked
-        moved = await queues.moves.redrive(
-            self._topic,
-            request.to,
-            limit,
-            ids,
-            self._identities,
+        moves = RedriveMoves(
+            mover=queues.moves,
+            topics=queues.topics,
+            source=self._topic,
+            to=request.to,
             access=self._caller.access,
             notes=self.notes,
-            restart=bool(request.restart),
-            redriven=self._redriven,
         )
+        moved = await moves.run(ids, limit, self._identities, restart=bool(request.restart), redriven=self._redriven)
         self._redriven = moved.redriven
         with Changes(are_made=moved.redriven > 0):
             state = await state_of(queues, request.topic, request.subscription)

@@ -8,7 +8,7 @@ import pytest
 from simpul_server.api.caller import Caller
 from simpul_server.api.scope import Access, Scope
 from simpul_server.error_registry import OutcomeUnknown, StoreLoading
-from simpul_server.queue.dead_letters import dead_letter_moves
+from simpul_server.queue.dead_letters import dead_letter_moves, redrive_moves
 from tests.harness.in_process.direct_node import DirectNode
 from tests.harness.support import eventually
 
@@ -248,7 +248,7 @@ async def test_a_letter_that_dies_during_a_redrive_stays_where_it_died(direct_no
 async def test_a_redrive_in_several_steps_takes_as_many_as_were_asked_for(
     direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, ids: list[str] | None
 ) -> None:
-    monkeypatch.setattr(dead_letter_moves, "COPIED_AT_ONCE_MAX", 2)
+    monkeypatch.setattr(redrive_moves, "COPIED_AT_ONCE_MAX", 2)
     await bury(direct_node, *"abcde")
     asked = {"ids": ids} if ids else {"max": 3}
     for _ in range(2):
@@ -275,7 +275,7 @@ async def test_a_redrive_passes_over_the_letters_of_a_topic_that_takes_none(
     direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await two_homes(direct_node)
-    monkeypatch.setattr(dead_letter_moves, "COPIED_AT_ONCE_MAX", 1)
+    monkeypatch.setattr(redrive_moves, "COPIED_AT_ONCE_MAX", 1)
     await direct_node.ask("/queue/pause", topic="one", publish=True)
     response = await direct_node.ask("/queue/redrive", topic=GRAVE)
     assert (response["redriven"], response["left"], response["refused"]) == (1, 2, 2)
@@ -309,7 +309,7 @@ async def test_a_topic_that_refuses_the_first_letters_is_not_asked_again(
     direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await bury(direct_node, "a", "b", "c")
-    monkeypatch.setattr(dead_letter_moves, "COPIED_AT_ONCE_MAX", 1)
+    monkeypatch.setattr(redrive_moves, "COPIED_AT_ONCE_MAX", 1)
     await direct_node.ask("/queue/pause", topic="u", publish=True)
     assert (await direct_node.refusal("/queue/redrive", topic="t", to="u")).code == "topic_paused"
     assert direct_node.scripts.calls.count("queue.claim") == 1
@@ -344,7 +344,7 @@ async def test_a_redrive_is_refused_only_if_it_has_moved_nothing(
             raise StoreLoading()
 
     await two_homes(direct_node)
-    monkeypatch.setattr(dead_letter_moves, "COPIED_AT_ONCE_MAX", 1)
+    monkeypatch.setattr(redrive_moves, "COPIED_AT_ONCE_MAX", 1)
     if is_paused:
         await direct_node.ask("/queue/pause", topic="one", publish=True)
     direct_node.scripts.calls.clear()
@@ -364,7 +364,7 @@ async def test_redrive_reports_an_unknown_outcome_even_after_partial_progress(
     direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await two_homes(direct_node)
-    monkeypatch.setattr(dead_letter_moves, "COPIED_AT_ONCE_MAX", 1)
+    monkeypatch.setattr(redrive_moves, "COPIED_AT_ONCE_MAX", 1)
 
     def fail_last() -> None:
         if direct_node.scripts.calls.count("queue.move_in") == 3:
