@@ -6,14 +6,25 @@ import re
 from contextlib import suppress
 from functools import cache
 from importlib import import_module
+from itertools import takewhile
+from typing import NamedTuple
 from urllib.parse import quote
 
 from django.conf import settings
 
 _NAME_BYTES_MAX = 400
 _SESSION_PREFIX = "django.contrib.sessions."
-_PATTERN_PART = re.compile(r"\\(?P<escaped>.)|\[(?P<set>(?:\\.|[^\]])*)\]?|\*+|.", re.DOTALL)
-_SET_MEMBER = re.compile(r"\\(.)|(.)-(.)|(.)", re.DOTALL)
+_TOKEN = re.compile(
+    r"""
+      (?P<stars> \*+ )
+    | (?P<any> \? )
+    | \[ (?P<set> (?: \\. | [^\]] )* ) \]?  # the end of the pattern also ends a set
+    | \\? (?P<literal> . )
+    """,
+    re.DOTALL | re.VERBOSE,
+)
+_SET_MEMBER = re.compile(r"\\(?P<escaped>.)|(?P<first>.)-(?P<last>.)|(?P<plain>.)", re.DOTALL)
+_MATCHES_NOTHING = "(?!)"
 
 
 def scope_of(key_prefix: object) -> str:
@@ -42,42 +53,68 @@ def escape_pattern(text: object) -> str:
     return re.sub(r"[*?\[\\]", r"\\\g<0>", str(text))
 
 
+class _Token(NamedTuple):
+    """A part of a pattern. Each matches one character, except for `_STAR`."""
+
+    regex: str
+    literal: str = ""
+    """That character, unless the token is a wildcard or a set."""
+
+
+_STAR = _Token(".*")
+
+
 class KeyPattern:
     """A pattern of Redis's SCAN: `*`, `?`, `[a-z]`, `[^a]`, and `\\` to escape."""
 
     def __init__(self, pattern: str) -> None:
-        parts = list(_PATTERN_PART.finditer(pattern))
-        literals = next((index for index, part in enumerate(parts) if part[0][0] in "*?["), len(parts))
-        self.prefix = "".join(part["escaped"] or part[0] for part in parts[:literals])
+        tokens = [_parse_token(match) for match in _TOKEN.finditer(pattern)]
+        leading_literals = list(takewhile(lambda token: token.literal, tokens))
+        self.prefix = "".join(token.literal for token in leading_literals)
         """What all matching keys start with."""
-        self.is_prefix_only = [part[0][0] for part in parts[literals:]] == ["*"]
+        self.is_prefix_only = tokens == [*leading_literals, _STAR]
         """Whether every key with that prefix matches."""
-        self._regex = re.compile(_regex_of_all(parts), re.DOTALL)
+        self._regex = re.compile(_pattern_regex(tokens), re.DOTALL)
 
     def matches(self, key: str) -> bool:
         return self._regex.fullmatch(key) is not None
 
 
-def _regex_of_all(parts: list[re.Match[str]]) -> str:
+def _parse_token(match: re.Match[str]) -> _Token:
+    if match["stars"]:
+        return _STAR
+    if match["any"]:
+        return _Token(".")
+    if match["literal"]:
+        return _Token(re.escape(match["literal"]), match["literal"])
+    return _Token(_set_regex(match["set"]))
+
+
+def _set_regex(content: str) -> str:
+    """Translate what stands between `[` and `]`."""
+    members = "".join(_member_regex(member) for member in _SET_MEMBER.finditer(content.removeprefix("^")))
+    if content.startswith("^"):
+        return f"[^{members}]" if members else "."
+    return f"[{members}]" if members else _MATCHES_NOTHING
+
+
+def _member_regex(member: re.Match[str]) -> str:
+    if member["first"]:
+        low, high = sorted((member["first"], member["last"]))  # Redis also accepts `z-a`
+        return f"{re.escape(low)}-{re.escape(high)}"
+    return re.escape(member["escaped"] or member["plain"])
+
+
+def _pattern_regex(tokens: list[_Token]) -> str:
     """What lies between two stars takes its first match and keeps it, so the time is linear in the key's length."""
     segments = [""]
-    for part in parts:
-        if part[0][0] == "*":
+    for token in tokens:
+        if token is _STAR:
             segments.append("")
         else:
-            segments[-1] += _regex_of(part)
-    first, *others = segments
-    return first + "".join(f"(?>.*?{segment})" for segment in others[:-1]) + (f".*{others[-1]}" if others else "")
-
-
-def _regex_of(part: re.Match[str]) -> str:
-    if part["set"] is None:
-        return "." if part[0] == "?" else re.escape(part["escaped"] or part[0])
-    is_negated = part["set"].startswith("^")
-    members = "".join(
-        "-".join(map(re.escape, sorted((first, last)))) if first else re.escape(escaped or plain)
-        for escaped, first, last, plain in _SET_MEMBER.findall(part["set"].removeprefix("^"))
-    )
-    if not members:
-        return "." if is_negated else "(?!)"
-    return f"[{'^' if is_negated else ''}{members}]"
+            segments[-1] += token.regex
+    if len(segments) == 1:
+        return segments[0]
+    first, *between_stars, last = segments
+    atomic_groups = "".join(f"(?>.*?{segment})" for segment in between_stars)
+    return f"{first}{atomic_groups}.*{last}"
