@@ -40,7 +40,8 @@ def _warns_of_unnamed_side(pause: Function) -> Function:
                     named,
                     "pause(%s=True) pauses both publishing and deliveries. For one side, use pause(%s=False). For "
                     "both, use pause().",
-                    *(named, other),
+                    named,
+                    other,
                 )
 
     return cast("Function", checked_pause)

@@ -6,7 +6,7 @@ import re
 import sys
 from collections import Counter
 from collections.abc import Mapping
-from typing import Literal
+from typing import Literal, NamedTuple
 
 import msgspec
 
@@ -23,8 +23,12 @@ _ORDER = ("waiting", "delayed", "ready", "inflight", "dead")
 _FAMILY_ID = re.compile(r"(?P<cleanup>cleanup-[0-9a-f]+)|child-[0-9a-f]+-\d+")
 """The ids that nodes give to cleanups and children."""
 _Kind = Literal["job", "cleanup", "unknown"]
-_Address = tuple[str, str | None, str]
-"""The topic, subscription and id of a job."""
+
+
+class _Address(NamedTuple):
+    topic: str
+    subscription: str | None
+    job_id: str
 
 
 class _Ancestry:
@@ -37,18 +41,21 @@ class _Ancestry:
     def kind_of(self, headers: Mapping[str, str]) -> _Kind:
         """A publisher may set any headers, so they may form a cycle, or a chain of any length."""
         ancestors: list[_Address] = []
-        step = _kind_or_parent(headers)
-        while isinstance(step, tuple) and step not in self._kinds:
-            self._kinds[step] = "unknown"  # ends a cycle
-            ancestors.append(step)
-            step = self._read(*step)
-        kind = self._kinds[step] if isinstance(step, tuple) else step
-        self._kinds.update(dict.fromkeys(ancestors, kind))
-        return kind
+        found = _kind_or_parent(headers)
+        while isinstance(found, _Address):
+            parent = found
+            if parent in self._kinds:
+                found = self._kinds[parent]
+            else:
+                self._kinds[parent] = "unknown"  # ends a cycle
+                ancestors.append(parent)
+                found = self._read(parent)
+        self._kinds.update(dict.fromkeys(ancestors, found))
+        return found
 
-    def _read(self, topic: str, subscription: str | None, job_id: str) -> _Kind | _Address:
+    def _read(self, job: _Address) -> _Kind | _Address:
         try:
-            found = Topic(self._client, topic, subscription, msgspec.Raw).find(job_id)
+            found = Topic(self._client, job.topic, job.subscription, msgspec.Raw).find(job.job_id)
         except FieldInvalid:
             return "job"  # no node has written these headers
         except (MessageUnknown, ScopeMissing, SubscriptionUnknown):
@@ -57,6 +64,7 @@ class _Ancestry:
 
 
 def _kind_or_parent(headers: Mapping[str, str]) -> _Kind | _Address:
+    """The kind of a job if its headers show it, and else the parent whose kind it has."""
     if "cleanup-of" in headers:
         return "cleanup"
     parent_id = _FAMILY_ID.match(headers.get("parent-id", ""))
@@ -64,7 +72,7 @@ def _kind_or_parent(headers: Mapping[str, str]) -> _Kind | _Address:
         return "job"
     if parent_id["cleanup"]:
         return "cleanup"
-    return headers["parent-topic"], headers.get("parent-subscription"), headers["parent-id"]
+    return _Address(headers["parent-topic"], headers.get("parent-subscription"), headers["parent-id"])
 
 
 def cancel_by_key(source: Topic, key: str, *, dry_run: bool) -> bool:

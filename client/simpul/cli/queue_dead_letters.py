@@ -112,7 +112,8 @@ def redrive(
     hints = PrintedHints(ids)
     requests = Redrive(source, to, restart, hints)
     count = source._client._run(requests.run(most, ids or None, reason, group, reports.append))
-    print_count(source, count, None if reports or requests.staying else group, hints)
+    has_left_letters = bool(reports or requests.staying)  # then the group exists, and needs no hint
+    print_count(source, count, None if has_left_letters else group, hints)
     for total, jobs in reports:
         for job in jobs:
             echo(f"simpul: skipped {job.id}: {job.detail}", err=True)

@@ -70,5 +70,9 @@ def _warn(function: Callable[..., Any], outer: str) -> None:
     warn_once(
         (getattr(function, "__module__", None), name),
         "%s(): Simpul calls this function without %s, because @%s registers only what is below it. Put @%s above %s.",
-        *(name, outer, inner, inner, outer),
+        name,
+        outer,
+        inner,
+        inner,
+        outer,
     )

@@ -41,7 +41,9 @@ class LocationCheck:
             _log.warning(
                 "A transaction has added jobs to the outbox in %s, but its relay reads %s. Unless that is the same "
                 "table, these jobs may never run, and their rows stay. %s This is logged once.",
-                *(written, read, self._advice),
+                written,
+                read,
+                self._advice,
             )
 
     def is_unchecked(self, schema: str | None) -> bool:

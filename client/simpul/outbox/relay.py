@@ -182,7 +182,8 @@ class Relay:
             _log.warning(
                 "Job %r of %r was not cancelled, because the cluster does not have it. If it is waiting in the outbox, "
                 "it will still run. Use topic.cancel(id), which raises MessageUnknown for it. This is logged once.",
-                *(job_id, topic),
+                job_id,
+                topic,
             )
 
 

@@ -83,11 +83,14 @@ class Declarations:
     def __reduce__(self) -> tuple[Any, ...]:
         """The release that loads a client's pickle calls its own `__init__`, and so gets each attribute that it needs.
         The state names no class that 0.12.0 lacks."""
-        return Declarations, (), {name: value for name, value in vars(self).items() if name != "_task_settings"}
+        state = {name: value for name, value in vars(self).items() if name != "_task_settings"}
+        return Declarations, (), state
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         """Pickles of earlier releases lack attributes, or have `_task_settings` in another form."""
-        vars(self).update(vars(Declarations()) | state, _task_settings=TaskSettings())
+        defaults = vars(Declarations())
+        vars(self).update(defaults | state)
+        self._task_settings = TaskSettings()
 
     def forget_sent(self) -> None:
         """Reset, because the client now uses another cluster."""
@@ -148,7 +151,9 @@ class Declarations:
             _log.error(
                 "%s keeps the settings that it has, although this program declares %s. A key needs queue:read to "
                 "compare them, and queue:manage to change them. %s",
-                *(source.name, declared, error),
+                source.name,
+                declared,
+                error,
             )
         if source.subscription is not None:
             yield from self._keep_subscription(source.name, source.subscription)

@@ -23,7 +23,8 @@ def kicking(source: Source, ids: Iterable[str], hints: Hints) -> Flow[int]:
             request = KickRequest(
                 topic=source.name, subscription=source.subscription, ids=part, request_id=new_request_id()
             )
-            response = msgspec.json.decode((yield call(request)).body, type=Kicked)
+            reply = yield call(request)
+            response = msgspec.json.decode(reply.body, type=Kicked)
             kicked += response.kicked
             hints.elsewhere(response.elsewhere)
     except SimpulError as error:

@@ -71,7 +71,9 @@ def rerunning(
         drop_signals=require_list("drop_signals", drop_signals),
         dry_run=dry_run,
     )
-    jobs, dead, hints = list[RerunJob](), 0, hints or Hints("rerun", source)
+    hints = hints or Hints("rerun", source)
+    jobs: list[RerunJob] = []
+    dead = 0
     for start in range(0, len(distinct_ids), _IDS_MAX):
         page = msgspec.structs.replace(request, ids=distinct_ids[start : start + _IDS_MAX], request_id=new_request_id())
         response = yield from _send(page)

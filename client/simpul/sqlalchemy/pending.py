@@ -29,15 +29,22 @@ class PendingRow:
     """
 
     def __init__(self, row: Row, insert: Callable[[Session, list[Row]], None]) -> None:
-        self.topic, self.id, self.job, self.enqueued_at, self.nonce = self.row = row
+        self.row = row
         self.insert = insert
+        # binds.py maps these attributes to the columns of the table.
+        self.topic = row.topic
+        self.id = row.id
+        self.job = row.job
+        self.enqueued_at = row.enqueued_at
+        self.nonce = row.nonce
 
     def add_to(self, session: Session) -> None:
         if not session.is_active:
             _log.warning(
                 "Job %r of %r was enqueued after the end of its transaction, as in an after_commit listener, and is "
                 "not committed with it. Call outbox.enqueue before the commit, such as in a before_commit listener.",
-                *(self.row.id, self.row.topic),
+                self.row.id,
+                self.row.topic,
             )
         if session.is_active and session._flushing:  # SQLAlchemy's manual uses this attribute for `get_bind`
             self.insert(session, [self.row])
@@ -48,12 +55,14 @@ class PendingRow:
 @event.listens_for(Session, "before_flush", insert=True)  # a session's own listeners run after those of its class
 def _insert_pending_rows(session: Session, flush: UOWTransaction, _objects: object) -> None:
     """After an error the rows stay pending, so the session cannot commit without them."""
-    for insert, pending in grouped((new.insert, new) for new in session.new if isinstance(new, PendingRow)).items():
-        insert(session, [new.row for new in pending])
-        for new in pending:
-            session.expunge(new)
+    pending_rows = [instance for instance in session.new if isinstance(instance, PendingRow)]
+    by_insert_function = grouped((pending.insert, pending) for pending in pending_rows)
+    for insert, batch in by_insert_function.items():
+        insert(session, [pending.row for pending in batch])
+        for pending in batch:
+            session.expunge(pending)
         if not session.new:
-            _keep_flush_events(session, flush, pending[0])
+            _keep_flush_events(session, flush, batch[0])
 
 
 def _keep_flush_events(session: Session, flush: UOWTransaction, inserted: PendingRow) -> None:
@@ -61,10 +70,12 @@ def _keep_flush_events(session: Session, flush: UOWTransaction, inserted: Pendin
 
     So the flush gets an unchanged object, to which the session has only a weak reference.
     """
-    stored = type(inserted)(inserted.row._replace(nonce=secrets.token_hex(8)), inserted.insert)
-    make_transient_to_detached(stored)
-    session.add(stored)
-    flush.register_object(inspect(stored, raiseerr=True), listonly=True)
+    mapped_class = type(inserted)
+    unique_row = inserted.row._replace(nonce=secrets.token_hex(8))
+    placeholder = mapped_class(unique_row, inserted.insert)
+    make_transient_to_detached(placeholder)  # the session now takes it for stored, and does not insert it
+    session.add(placeholder)
+    flush.register_object(inspect(placeholder, raiseerr=True), listonly=True)
 
 
 class InsertedRows:
@@ -85,11 +96,13 @@ class InsertedRows:
 
     def _on_end(self, _session: Session, transaction: SessionTransaction) -> None:
         """Unlike at `after_commit`, the session has returned its connection, so a pool of one is enough."""
-        if transaction.parent is None:
-            inserted = self._inserted if self._has_committed else {}
-            self._inserted, self._has_committed = {}, False
-            for destination, rows in inserted.items():
-                self._on_commit(destination, rows)
+        if transaction.parent is not None:
+            return
+        committed = self._inserted if self._has_committed else {}
+        self._inserted = {}
+        self._has_committed = False
+        for destination, rows in committed.items():
+            self._on_commit(destination, rows)
 
 
 class AsyncConnectionRows:

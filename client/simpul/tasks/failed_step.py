@@ -42,4 +42,5 @@ def _with_comment(traceback: str, comment: str) -> str:
         if len(commented) <= TRACEBACK_CHARS_MAX:
             return commented
     first_line = f"{comment}\n"
-    return first_line + traceback[len(first_line) - TRACEBACK_CHARS_MAX :]
+    room = TRACEBACK_CHARS_MAX - len(first_line)
+    return first_line + traceback[-room:]

@@ -193,7 +193,8 @@ class TaskFunction:
                 self,
                 "%s(): a task is not bound to an object or class, so the job's first argument becomes `%s`. Make the "
                 "task from a function, a static method or a bound method, as in sp.task(topic)(shop.method).",
-                *(self.name, self._own_object_name),
+                self.name,
+                self._own_object_name,
             )
         return call
 

@@ -146,7 +146,8 @@ def _finding_job(source: Source, job_id: str, find: Flow[bytes]) -> Flow[bytes]:
 
 def status(source: Source, job_id: str) -> Flow[JobStatus]:
     body = yield from _finding_job(source, job_id, _finding_without_step_results(source, job_id))
-    found, (state, _, message) = _decode(body), topic_admin.found(body, None)
+    found = _decode(body)
+    state, _, message = topic_admin.found(body, None)
     try:
         called = decode_task_call(found.message.data)
     except ValueError:
@@ -175,7 +176,9 @@ def status(source: Source, job_id: str) -> Flow[JobStatus]:
 
 
 def _state_of(step: api_types.Step) -> str:
-    return step.state if step.failure is None else "failed" if step.failure.final else "retrying"
+    if step.failure is None:
+        return step.state
+    return "failed" if step.failure.final else "retrying"
 
 
 def result(source: Source, job_id: str, wait: float | None, kind: Any, check: WorkerCheck | None = None) -> Flow[Any]:
@@ -206,7 +209,8 @@ def result(source: Source, job_id: str, wait: float | None, kind: Any, check: Wo
 
 
 def cancelling(source: Source, message_id: str) -> Flow[bool]:
-    return (yield from cancel_state(source, message_id, Hints("cancel", source))) in ("cancelled", "cancelling")
+    state = yield from cancel_state(source, message_id, Hints("cancel", source))
+    return state in ("cancelled", "cancelling")
 
 
 def signal(
@@ -300,7 +304,8 @@ def _warn_of_surprises(topic: str, batch_id: str | None, lost: Sequence[str], *,
         _log.warning(
             "The batch %r of %r exists with other calls, and keeps those. Give each batch its own id, and repeat it "
             "with the same calls in the same order.",
-            *(batch_id, topic),
+            batch_id,
+            topic,
         )
     if lost:
         _log.warning(

@@ -67,7 +67,7 @@ class Nodes:
     _has_failed = False
     """Whether a request has failed since the last contact."""
     _outages: tuple[tuple[float, float], ...] = ()
-    """The length and the end of each outage that no later one has outlasted, the oldest first."""
+    """The length and the end of each outage that no later one has outlasted: the oldest and longest first."""
 
     def __init__(self, urls: Sequence[str], advice: str = _AS_GIVEN, logins: Mapping[str, str] | None = None) -> None:
         self.urls = tuple(urls)
@@ -173,9 +173,12 @@ class Nodes:
         if self._has_failed:
             self._has_failed = False
             if last_contact is not None:
-                length_s = now - last_contact
-                longer = [outage for outage in self._outages if outage[0] > length_s]
-                self._outages = (*longer, (length_s, now))[-_OUTAGES_MAX:]
+                self._record_outage(now - last_contact, now)
+
+    def _record_outage(self, length_s: float, ended_at: float) -> None:
+        outages = [(earlier_s, end) for earlier_s, end in self._outages if earlier_s > length_s]
+        outages.append((length_s, ended_at))
+        self._outages = tuple(outages[-_OUTAGES_MAX:])
 
     def longest_outage_s(self, ended_after: float) -> float:
         return next((length_s for length_s, ended_at in self._outages if ended_at > ended_after), 0.0)

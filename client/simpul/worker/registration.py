@@ -103,7 +103,8 @@ def options_of(
         _log.warning(
             "%s: concurrency=%d of the topic limits all programs together. This program handles one message at a time. "
             "To change that, use worker(concurrency=...).",
-            *(topic.name, of_topic),
+            topic.name,
+            of_topic,
         )
     return WorkerOptions(
         1 if concurrency is None else concurrency,
@@ -213,7 +214,8 @@ def _warn_of_returned_collection(topic: str, result: object) -> None:
             topic,
             "%s: the function of the bulk worker has returned a %s, which is ignored. A return acknowledges all "
             "unsettled messages, so call nack() or bury() on each that has failed, and return None.",
-            *(topic, type(result).__name__),
+            topic,
+            type(result).__name__,
         )
 
 
@@ -269,7 +271,8 @@ def register_task(
             _log.warning(
                 "The task %s of %s was declared after running_workers() had started, so those workers do not declare "
                 "its schedule. Import its module before that call.",
-                *(task.name, topic.name),
+                task.name,
+                topic.name,
             )
     else:
         tasks = TaskTable(topic.name)

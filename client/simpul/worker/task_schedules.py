@@ -66,7 +66,9 @@ def maintain(worker: RegisteredWorker) -> Flow[None]:
             _log.warning(
                 "The schedule %r of %r publishes at other times: %s, but this worker declares %s. Another program has "
                 "changed it, such as a worker of another release. Restart a worker that declares the right times.",
-                *(name, topic, *times),
+                name,
+                topic,
+                *times,
             )
 
 
@@ -128,7 +130,10 @@ def warn_of_leftovers(worker: RegisteredWorker) -> Flow[None]:
         if problem := _problem_of(schedule, worker.handler):
             _log.warning(
                 "The schedule %r of %r still publishes, but %s. To remove it, run: %s",
-                *(schedule.name, topic, problem, shell_command("simpul queue unschedule", topic, schedule.name)),
+                schedule.name,
+                topic,
+                problem,
+                shell_command("simpul queue unschedule", topic, schedule.name),
             )
 
 

@@ -211,7 +211,8 @@ class Share(HandlerPool):
     @property
     def is_contended(self) -> bool:
         pool = self._pool
-        return steady_s() < pool.contended_until and self.began_at < pool.last_began_at
+        another_topic_began_last = self.began_at < pool.last_began_at
+        return another_topic_began_last and steady_s() < pool.contended_until
 
     def begin(self, attempt: Delivery) -> None:
         if self._pool.idle:
@@ -277,7 +278,8 @@ class Processes:
     def offer(self, child: _Child) -> None:
         """Takes a child that is free."""
         self.last_free_at = now = steady_s()
-        if not self.idle and 0 < self.last_began_at <= now - STUCK_S:
+        ran_only_long_jobs = not self.idle and 0 < self.last_began_at <= now - STUCK_S
+        if ran_only_long_jobs:
             self.contended_until = now + STUCK_S
         # The topic that has waited longest asks for messages first.
         for share in sorted(self._shares, key=lambda share: share.began_at):

@@ -282,8 +282,13 @@ def _keys(script: LuaScript, places: list[Place], of_jobs: list[Place]) -> tuple
     left_out = "" if SUBSCRIPTION_MARK in places[0].name or not script.keys[-1].is_optional else "shared"
     built = [key(arg.name, places[0]) for arg in script.keys if not arg.repeats and arg.name != left_out]
     repeated = [arg.name for arg in script.keys if arg.repeats]
-    others = places[1:] if repeated and repeated[0].startswith(OF_OTHERS) else places
-    built += (key(name, place) for place in (of_jobs if repeated == ["job_stream"] else others) for name in repeated)
+    if repeated == ["job_stream"]:
+        item_places = of_jobs
+    elif repeated and repeated[0].startswith(OF_OTHERS):
+        item_places = places[1:]
+    else:
+        item_places = places
+    built += (key(name, place) for place in item_places for name in repeated)
     return tuple(built)
 
 

@@ -19,7 +19,8 @@ def is_sdk_model(kind: Any) -> bool:
     if not isinstance(kind, type) or not hasattr(kind, "__pydantic_generic_metadata__"):
         return False
     model: Any = kind.__pydantic_generic_metadata__["origin"] or kind
-    return _package_of(model.model_construct) == _package_of(model) != "pydantic"
+    package = _package_of(model)
+    return package != "pydantic" and _package_of(model.model_construct) == package
 
 
 def _package_of(definition: Any) -> str:
@@ -116,8 +117,12 @@ _set_fields_encoder = msgspec.json.Encoder(enc_hook=_set_fields)
 
 def decode_or_construct(raw: bytes | msgspec.Raw, kind: Any) -> Any:
     """Like `decode`, but an SDK model that fails validation is built as its SDK does. Raises ValueError."""
-    codec = Codec(lambda part, plain: decode_or_construct(to_json(plain), part), _matching_fields)
+    codec = Codec(_decode_part, _matching_fields)
     return msgspec.json.decode(raw, type=with_placeholders(kind, codec), dec_hook=_validated_or_constructed)
+
+
+def _decode_part(kind: Any, plain: Any) -> Any:
+    return decode_or_construct(to_json(plain), kind)
 
 
 def _validated_or_constructed(kind: Any, plain: Any) -> Any:

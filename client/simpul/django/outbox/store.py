@@ -190,7 +190,9 @@ class Outbox:
             _log.warning(
                 "Task %s does not wait for the transaction on the database %r, because its outbox is in %r. "
                 "Enqueue it with a backend whose outbox_database is the former.",
-                *(task, others[0], self.database),
+                task,
+                others[0],
+                self.database,
             )
 
     def _publish_committed(self, row: Row) -> None:

@@ -38,7 +38,8 @@ def warn_of_other_clients(worker: RegisteredWorker) -> None:
             "Two clients of this program have different functions for %s: %s. Either may get any job, and then runs "
             "its own function of that name or fails the job as unknown. Import one client in both modules, or give "
             "each a topic of its own.",
-            *(worker.topic.name, ", ".join(sorted(differing)[:4])),
+            worker.topic.name,
+            ", ".join(sorted(differing)[:4]),
         )
 
 
@@ -122,7 +123,11 @@ def compare_visibility(worker: RegisteredWorker) -> Flow[None]:
             (topic.name, topic.subscription),
             "%s has a stored visibility of %g s, but this worker uses its default of %g s. Name the value in this "
             "program, as in topic(%r, visibility=%g).",
-            *(topic.name, stored, own, topic.name, stored),
+            topic.name,
+            stored,
+            own,
+            topic.name,
+            stored,
         )
 
 

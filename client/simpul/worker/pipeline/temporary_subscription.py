@@ -9,8 +9,9 @@ from __future__ import annotations
 
 import logging
 import math
+from collections.abc import Callable
 from http import HTTPStatus
-from typing import Literal
+from typing import Literal, NamedTuple
 
 from msgspec.structs import replace
 
@@ -22,8 +23,29 @@ from simpul.transport.call import Call
 from simpul.worker.sender import Sender
 
 _State = Literal["served", "fetching", "expired", "removed"]
-"""`fetching` lasts from a fetch through all that fail in an outage. `removed` lasts until a fetch succeeds."""
+"""
+served:   a node has responded to the last fetch.
+fetching: a fetch is in flight, or has failed in an outage.
+expired:  the subscription is gone after a long outage. The next fetch restores it.
+removed:  it is gone without one, so somebody has unsubscribed. This lasts until a fetch succeeds.
+"""
 _log = logging.getLogger("simpul")
+
+
+class _LimitedWait(NamedTuple):
+    """Builds the attempts of one fetch, none of which waits beyond `ends_at`."""
+
+    with_wait: Callable[[float], Call]
+    ends_at: float
+
+    def attempt(self, wait_s: float) -> Call:
+        """A request whose retries are limited, too. Its body has the wait that is left when it is sent."""
+        request = self._shortened(wait_s)
+        return replace(request, with_wait=self.attempt, amended_body=lambda: self._shortened(wait_s).body)
+
+    def _shortened(self, wait_s: float) -> Call:
+        left_s = self.ends_at - steady_s()
+        return self.with_wait(max(0, min(wait_s, left_s)))
 
 
 class TemporarySubscription:
@@ -43,19 +65,11 @@ class TemporarySubscription:
 
     def limit_wait(self, request: Call) -> Call:
         """Lets all attempts of a fetch wait for half of `idle` together, so only an outage makes it last for `idle`."""
-        with_wait, idle_s = request.with_wait, self._idle_s
-        if with_wait is None or idle_s == math.inf:
+        idle_s = self._idle_s
+        if request.with_wait is None or idle_s == math.inf:
             return request
-        waits_until = steady_s() + idle_s / 2
-
-        def left_of(wait_s: float) -> float:
-            return max(0, min(wait_s, waits_until - steady_s()))
-
-        def limited(wait_s: float) -> Call:
-            attempt = with_wait(left_of(wait_s))
-            return replace(attempt, with_wait=limited, amended_body=lambda: with_wait(left_of(wait_s)).body)
-
-        return limited(request.waits_s)
+        limited = _LimitedWait(request.with_wait, ends_at=steady_s() + idle_s / 2)
+        return limited.attempt(request.waits_s)
 
     async def before_fetch(self) -> None:
         """Raises SimpulError if an expired subscription cannot be restored yet."""
@@ -63,17 +77,20 @@ class TemporarySubscription:
             await self._resubscribe()
             self.on_success()
         if self._state == "served":
-            self._state, self._fetching_since = "fetching", steady_s()
+            self._state = "fetching"
+            self._fetching_since = steady_s()
 
     def on_success(self) -> None:
-        self._state, self._used_at = "served", steady_s()
+        self._state = "served"
+        self._used_at = steady_s()
 
     def on_error(self, error: SimpulError) -> None:
         if self._state != "fetching":
             return
         if isinstance(error, SubscriptionUnknown):
-            outage_s = max(steady_s() - self._fetching_since, self._client._nodes.longest_outage_s(self._used_at))
-            self._state = "expired" if outage_s >= self._idle_s else "removed"
+            fetch_outage_s = steady_s() - self._fetching_since
+            client_outage_s = self._client._nodes.longest_outage_s(ended_after=self._used_at)
+            self._state = "expired" if max(fetch_outage_s, client_outage_s) >= self._idle_s else "removed"
         elif not _is_outage(error):
             self._state = "served"
 

@@ -5,6 +5,7 @@ from typing import Annotated, Literal, get_args
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
+from msgspec.structs import replace
 
 from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name
@@ -27,7 +28,7 @@ from simpul_server.queue.steps.outcomes import is_child_id
 from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
-from simpul_server.store.scripts.script_reply import Record
+from simpul_server.store.scripts.script_reply import Record, Reply
 
 EXPORT = Script("queue.export", rank=Rank.BEGINNING)
 
@@ -129,6 +130,19 @@ class _Cursor(msgspec.Struct, array_like=True):
     """Replaces `member` while `released` reads the urgent messages. Nodes before 0.14.0 ignore it. They find nothing
     after `_AFTER_WAITING` and go on to the next part, so nodes of both kinds cannot send an export back and forth."""
 
+    @property
+    def stored_part(self) -> _StoredPart:
+        """The part that the script reads. For `released`, these are the waiting and then the urgent messages."""
+        if self.urgent_member is not None:
+            return "urgent"
+        return "waiting" if self.part == "released" else self.part
+
+    def after(self, page: Reply) -> "_Cursor":
+        """The cursor for the next page of the same part."""
+        if self.urgent_member is None:
+            return replace(self, place=float(page.place), member=page.member)
+        return replace(self, place=float(page.place), urgent_member=page.member)
+
     def encode(self) -> str:
         return urlsafe_b64encode(msgspec.msgpack.encode(self)).decode()
 
@@ -169,34 +183,33 @@ async def export(queues: QueueContext, request: ExportRequest) -> ExportedPage:
 async def _page_at(queues: QueueContext, topic: Topic, cursor: _Cursor) -> ExportedPage:
     """Empty parts are skipped."""
     while True:
-        is_second_read = cursor.part == "released"
-        part: _StoredPart = "waiting" if cursor.part == "released" else cursor.part
-        member = cursor.member
-        if cursor.urgent_member is not None:
-            part, member = "urgent", cursor.urgent_member
-        place = str(int(cursor.place)) if part == "ready" else repr(cursor.place)
-        only_cleanups = 1 if is_second_read else b""
-        page = await queues.scripts.call(
-            EXPORT, topic, part=part, member=member, place=place, only_cleanups=only_cleanups
-        )
-        cursor.began_ms = cursor.began_ms or page.now_ms
+        page = await _read_page(queues, topic, cursor)
+        cursor = replace(cursor, began_ms=cursor.began_ms or page.now_ms)
+        part = cursor.stored_part
         messages = [_exported(topic, part, stored) for stored in page.messages]
-        if is_second_read:
+        if cursor.part == "released":
             messages = [message for message in messages if _is_cleanup_since(message, cursor.began_ms)]
         with_stream = {stored.id for stored in page.messages if stored.job and _decode_job(stored.job).has_stream}
         streams = sum(message.id in with_stream for message in messages)
         if page.more:
-            cursor.place = float(page.place)
-            if cursor.urgent_member is None:
-                cursor.member = page.member
-            else:
-                cursor.urgent_member = page.member
-            return ExportedPage(messages, cursor.encode(), streams=streams)
+            return ExportedPage(messages, cursor.after(page).encode(), streams=streams)
         if cursor.part == _PARTS[-1]:
             return ExportedPage(messages, None, streams=streams)
         cursor = _following(cursor)
         if messages:
             return ExportedPage(messages, cursor.encode(), streams=streams)
+
+
+async def _read_page(queues: QueueContext, topic: Topic, cursor: _Cursor) -> Reply:
+    page: Reply = await queues.scripts.call(
+        EXPORT,
+        topic,
+        part=cursor.stored_part,
+        member=cursor.member if cursor.urgent_member is None else cursor.urgent_member,
+        place=str(int(cursor.place)) if cursor.stored_part == "ready" else repr(cursor.place),
+        only_cleanups=1 if cursor.part == "released" else b"",
+    )
+    return page
 
 
 def _is_cleanup_since(message: ExportedMessage, began_ms: int) -> bool:

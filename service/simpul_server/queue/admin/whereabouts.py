@@ -69,20 +69,34 @@ class Whereabouts:
 
     async def of_state(self, state: str) -> Elsewhere | UnsetType:
         """For a request about all messages in one state."""
-        found, is_about_letters = await self._from_settings(), state == "dead"
+        if state == "dead":
+            return await self._of_dead()
+        if state == "finished":
+            return await self._of_finished()
+        return await self.of_topic(with_dead_letters=False)
+
+    async def _of_dead(self) -> Elsewhere | UnsetType:
+        """Also names the topics whose letters are here, because their state is not `dead`."""
+        found = await self._from_settings()
         with suppress(SimpulError):
-            if state == "dead":
-                ready = await self._first("ready", _READY_EXAMINED)
-                sources = (source_topic_of(stored.record) for stored in ready)
-                found.source_topics = sorted(set(filter(None, sources)))
-            elif state == "finished" and found.dead_letter_topic:
-                finished = await self._first(state, PEEK_MAX)
-                located = {stored.id: _located(self._topic, stored, b"finished") for stored in finished}
-                found.moved_ids = await self._moved_ids(located, found.dead_letter_topic) or {}
-                is_hidden = not may_see(self._access, found.dead_letter_topic)
-                is_about_letters = bool(found.moved_ids) or (is_hidden and any(job.is_dead for job in located.values()))
-        if not is_about_letters:
-            found.dead_letter_topic = ""
+            ready = await self._first("ready", _READY_EXAMINED)
+            sources = (source_topic_of(stored.record) for stored in ready)
+            found.source_topics = sorted(set(filter(None, sources)))
+        return self._described(found)
+
+    async def _of_finished(self) -> Elsewhere | UnsetType:
+        """Names the dead-letter topic only if it may have a letter of one of the first finished jobs."""
+        found = await self._from_settings()
+        if not found.dead_letter_topic:
+            return self._described(found)
+        with suppress(SimpulError):
+            finished = await self._first("finished", PEEK_MAX)
+            located = {stored.id: _located(self._topic, stored, b"finished") for stored in finished}
+            found.moved_ids = await self._moved_ids(located, found.dead_letter_topic) or {}
+            is_hidden = not may_see(self._access, found.dead_letter_topic)
+            if found.moved_ids or (is_hidden and any(job.is_dead for job in located.values())):
+                return self._described(found)
+        found.dead_letter_topic = ""
         return self._described(found)
 
     async def of_ids(self, ids: list[str], *, reports_gone: bool = False) -> Elsewhere | UnsetType:
@@ -101,7 +115,8 @@ class Whereabouts:
             dead = [message for message in located.values() if message.is_dead]
             if not dead:
                 return UNSET
-            if moved_ids == {} and all(message.is_finished for message in dead):
+            is_known_absent = moved_ids is not None and not moved_ids
+            if is_known_absent and all(message.is_finished for message in dead):
                 text = _LETTER_GONE if found.dead_letter_topic else _LETTER_SENT_AWAY
                 return Elsewhere(text.format(topic=self._topic.name))
         return self._described(found)

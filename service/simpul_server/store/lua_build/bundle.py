@@ -183,15 +183,20 @@ def pack(script_set: ScriptSet) -> bytes:
 
 def _similar_adjacent(scripts: dict[str, LuaScript]) -> list[LuaScript]:
     """Orders scripts so that each begins with functions that the one before ends with, which zlib then stores once."""
-    first = {name: set(_FUNCTION.findall(script.source[:_ZLIB_WINDOW])) for name, script in scripts.items()}
-    ordered, last = list[LuaScript](), set[str]()
-    while first:
-        shared = {name: len(last & functions) for name, functions in first.items()}
-        name = max(shared, key=shared.__getitem__)
-        del first[name]
-        ordered.append(scripts[name])
-        last = set(_FUNCTION.findall(scripts[name].source[-_ZLIB_WINDOW:]))
+    unplaced = {name: _functions_in(script.source[:_ZLIB_WINDOW]) for name, script in scripts.items()}
+    in_window: set[str] = set()
+    ordered: list[LuaScript] = []
+    while unplaced:
+        shared_counts = {name: len(in_window & leading) for name, leading in unplaced.items()}
+        most_similar = max(shared_counts, key=shared_counts.__getitem__)
+        del unplaced[most_similar]
+        ordered.append(scripts[most_similar])
+        in_window = _functions_in(scripts[most_similar].source[-_ZLIB_WINDOW:])
     return ordered
+
+
+def _functions_in(source: str) -> set[str]:
+    return set(_FUNCTION.findall(source))
 
 
 def unpack(data: bytes) -> ScriptSet:

@@ -36,7 +36,8 @@ def stage(state: State, command: StageScripts, place: Place) -> Outcome:
     if command.version in state.script_sets:
         return Outcome("ok", {"version": command.version})
     try:
-        head = msgspec.msgpack.decode(zlib.decompressobj().decompress(command.packed, _HEAD_BYTES_MAX), type=_Head)
+        unpacked = zlib.decompressobj().decompress(command.packed, _HEAD_BYTES_MAX)
+        head = msgspec.msgpack.decode(unpacked, type=_Head)
     except (zlib.error, msgspec.DecodeError):
         return refused(ScriptSetInvalid(reason="not a packed script set"))
     state.script_sets[command.version] = StoredSet(command.packed, head.layout, head.reads, place.at_ms)
@@ -49,13 +50,12 @@ def activate(state: State, command: ActivateScripts, _: Place) -> Outcome:
     if stored is None:
         known = ", ".join(state.script_sets) or "none"
         return refused(ScriptSetUnknown(version=command.version, known=known))
-    # The first activation of a later set expects no active one, because its proposer cannot call any.
-    migrates = not command.expected and state.layout == MIGRATED_LAYOUT < stored.layout
-    if command.expected != state.script_set and not migrates:
-        return refused(ScriptSetMoved(active=state.script_set, expected=command.expected))
-    if state.layout and state.layout not in stored.reads and not migrates:
-        reads = ", ".join(map(str, stored.reads))
-        return refused(ScriptSetStrandsData(version=command.version, reads=reads, layout=state.layout))
+    if not _starts_migration(state, command, stored):
+        if command.expected != state.script_set:
+            return refused(ScriptSetMoved(active=state.script_set, expected=command.expected))
+        if state.layout and state.layout not in stored.reads:
+            reads = ", ".join(map(str, stored.reads))
+            return refused(ScriptSetStrandsData(version=command.version, reads=reads, layout=state.layout))
     state.layout = max(state.layout, stored.layout)
     if command.version != state.script_set:
         state.activations.append(command.version)
@@ -63,11 +63,19 @@ def activate(state: State, command: ActivateScripts, _: Place) -> Outcome:
     return Outcome("ok", {"version": command.version})
 
 
+def _starts_migration(state: State, command: ActivateScripts, stored: StoredSet) -> bool:
+    """Whether this is the first activation of a later set on data of MIGRATED_LAYOUT.
+
+    Its proposer cannot call the active set, and so expects none.
+    """
+    return not command.expected and state.layout == MIGRATED_LAYOUT and stored.layout > MIGRATED_LAYOUT
+
+
 def _prune(state: State) -> None:
     """Removes old sets, but keeps the active one, the one for a rollback, and the newest others."""
-    wanted = {*state.activations[-2:]}
+    active_and_previous = state.activations[-2:]
     for version in list(state.script_sets):
         if len(state.script_sets) <= SETS_KEPT:
             return
-        if version not in wanted:
+        if version not in active_and_previous:
             del state.script_sets[version]
