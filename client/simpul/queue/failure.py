@@ -151,10 +151,15 @@ def encodable(text: str) -> str:
     return text.encode(errors="replace").decode()
 
 
+def _is_own_frame(entry: TracebackType) -> bool:
+    package = str(entry.tb_frame.f_globals.get("__package__"))
+    return any(package == own or package.startswith(f"{own}.") for own in _OWN_FRAMES)
+
+
 def _traceback_of(error: BaseException) -> str | None:
     """The last frames, without those of the worker. None if the worker itself has raised the error."""
     first: TracebackType | None = error.__traceback__
-    while first is not None and first.tb_frame.f_globals.get("__package__") in _OWN_FRAMES:
+    while first is not None and _is_own_frame(first):
         first = first.tb_next
     if first is None and error.__cause__ is None:
         return None
