@@ -379,7 +379,22 @@ async def test_quarantine_lasts_as_long_as_the_leases_that_nodes_report(lead: Le
     assert lead.redis.held_back_ms == 0
 
 
+async def test_quarantine_for_the_leases_of_an_adopted_cluster_counts_down(lead: Leader) -> None:
+    await lead.member.decisions.propose(RaiseGeneration(1, 2, (Blessed("run", "data"),), "adopted", hold_ms=20_000))
+    for node in (A, B, C):
+        await lead.report(node)
+    await asyncio.sleep(10)
+    assert lead.redis.held_back_ms == pytest.approx(10_000, abs=2_500)
+
+
 class TestBackgroundTasks:
+    async def test_node_that_stays_cut_off_from_redis_loses_its_partitions(self, lead: Leader) -> None:
+        for _ in range(10):
+            for node in (A, B, C):
+                lead.cluster.report(lead.member, node, run_ids=() if node == C else ("run",))
+            await asyncio.sleep(1)
+        assert set(lead.member.machine.state.owners) == {A, B}
+
     async def test_partitions_are_assigned_to_the_nodes_that_report(self, lead: Leader) -> None:
         state = lead.member.machine.state
         assert not state.owners, "not all nodes had the time to report"
