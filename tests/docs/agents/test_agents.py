@@ -243,8 +243,8 @@ def test_only_the_owner_reads_and_decides_and_only_while_the_job_waits(
     wait_until_delayed(job)
     approval = {"name": APPROVAL, "approved": True}
     next_approval = {"name": "1.2 Refund order=8 cents=500?", "approved": True}
-    with client_of("bob", project) as bob:
-        responses = [bob.get(path), bob.get(f"{path}/events"), bob.patch(path, json=approval)]
+    with client_of("bob", project) as bob, bob.stream("GET", f"{path}/events") as events:
+        responses = [bob.get(path), events, bob.patch(path, json=approval)]
         assert [response.status_code for response in responses] == [404] * 3
         assert bob.delete(path).json() is False
 
