@@ -19,7 +19,7 @@ local Limits = require("limits")
 local Job = require("queue.lib.jobs.job")
 local JournalEntry = require("queue.lib.steps.journal_entry")
 local JournalPages = require("queue.lib.steps.journal_pages")
-local OpenCalls = require("queue.lib.steps.open_calls")
+local Signals = require("queue.lib.steps.signals")
 local Due = require("queue.lib.storage.due")
 local Message = require("queue.lib.storage.message")
 local Queue = require("queue.lib.storage.queue")
@@ -31,6 +31,8 @@ if early_reply then
   return early_reply
 end
 local id, messages, now_ms = ARGV.id, queue.messages, queue.now_ms
+
+-- Check the job.
 if redis.call("HEXISTS", messages, id) == 0 then
   return { MESSAGE_UNKNOWN }
 end
@@ -38,31 +40,17 @@ local reason = redis.call("HGET", messages, Record.reason_field .. id)
 if Job.is_finished(messages, id) then
   return { OK, "ended" }
 end
-if Record.without_claim(reason) ~= "" and Message.is_being_moved(queue, reason) then
+local is_dead_letter = Record.without_claim(reason) ~= ""
+if is_dead_letter and Message.is_being_moved(queue, reason) then
   return { OK, "ended" }
-end
-local journal = JournalPages.open(queue, id)
-local text = JournalPages.text_of(journal)
-local has_concurrent_waits = JournalPages.has_concurrent_waits(journal)
-
--- The first numbered name that no signal has, or nil if all are taken.
-local function first_free_name(base_name)
-  local is_taken = {}
-  for _, signal in ipairs(JournalEntry.entries_in(text, JournalEntry.signal_section)) do
-    is_taken[JournalEntry.parse(signal)] = true
-  end
-  for number = 1, Limits.signals_max do
-    local numbered_name = base_name .. " #" .. number
-    if not is_taken[numbered_name] then
-      return numbered_name
-    end
-  end
 end
 
 -- Choose the name.
+local journal = JournalPages.open(queue, id)
+local text = JournalPages.text_of(journal)
 local name = ARGV.name
 if ARGV.numbered == "1" then
-  name = first_free_name(ARGV.name)
+  name = Signals.first_free_name(text, ARGV.name)
   if not name then
     return { JOURNAL_FULL, "signals", Limits.signals_max }
   end
@@ -70,70 +58,32 @@ elseif JournalEntry.find(text, JournalEntry.signal_section, name) then
   return { OK, "duplicate" }
 end
 
--- Find the waits for this signal.
-local steps = JournalEntry.entries_in(text, JournalEntry.step_section)
-if has_concurrent_waits then
-  for _, call in ipairs(JournalEntry.entries_in(text, JournalEntry.open_section)) do
-    steps[#steps + 1] = call
-  end
-end
-local open_waits, has_timed_out = {}, false
-for _, step in ipairs(steps) do
-  local _, state, until_ms, value_at = JournalEntry.parse(step)
-  if (state == "waiting" or state == "timed_out") and JournalEntry.awaits(step, name) then
-    local has_time_left = until_ms == 0 or until_ms > now_ms
-    local has_signal_list = value_at <= #step
-    if state == "waiting" and has_time_left then
-      open_waits[#open_waits + 1] = step
-    elseif not has_signal_list then -- after the timeout of a list, a later wait may still ask for this signal
-      has_timed_out = true
-    end
-  end
-end
-
--- Whether the job has had no run and no outcome since it was suspended for its open calls.
-local function is_still_suspended()
-  local suspended_ms = JournalEntry.stored_ms_of(JournalPages.open_text_of(journal))
-  local delivered = redis.call("HGET", messages, Record.delivery_field .. id) or ""
-  if suspended_ms ~= tonumber(Record.delivered_ms(delivered)) or redis.call("ZSCORE", queue.inflight, id) then
-    return false
-  end
-  for _, step in ipairs(steps) do
-    local _, state, woken_ms = JournalEntry.parse(step)
-    if state == "children" and woken_ms >= suspended_ms then
-      return false
-    end
-  end
-  return true
-end
-
--- Decide whether the signal is stored, and what it ends.
+-- Check that the signal comes in time.
+local entries = Signals.steps_and_open_calls(journal)
+local open_waits, has_timed_out = Signals.find_waits(entries, name, now_ms)
 local is_awaited = #open_waits > 0
 if has_timed_out and not is_awaited then
   return { OK, "late" }
 end
+
+-- Change the journal in memory: add the signal, and end what waits for it.
 local signal = JournalEntry.build(JournalEntry.signal_section, name, "sent", now_ms, 0, ARGV.data)
-local refusal = JournalPages.add_entries(journal, JournalEntry.signal_section, { signal }) -- in memory, until the save below
+local refusal = JournalPages.add_entries(journal, JournalEntry.signal_section, { signal })
 if refusal then
   return refusal
 end
-local ends_open_call = has_concurrent_waits and is_awaited and is_still_suspended()
--- A delayed message with a reason is held back by a rate, and returns by itself.
-local wakes_job = is_awaited and not reason
-
--- Write the journal, and wake the job.
-Memory.ignore_maxmemory(messages)
-if ends_open_call then
-  local calls, dropped = OpenCalls.read(journal)
-  local _, position, state = OpenCalls.first_ready(calls, text .. signal)
-  OpenCalls.conclude(journal, calls, dropped, position, state) -- if the journal is full, queue.suspend reports that to the job
-elseif not has_concurrent_waits then
-  for _, wait in ipairs(open_waits) do
-    JournalPages.set_step_state(journal, wait, "received")
+if is_awaited then
+  if not JournalPages.has_concurrent_waits(journal) then
+    Signals.mark_received(journal, open_waits)
+  elseif Signals.is_still_suspended(journal, entries) then
+    Signals.end_first_ready_call(journal, signal)
   end
 end
+
+-- Write the journal, and wake the job. A delayed job with a reason is held back by a rate, and returns by itself.
+Memory.ignore_maxmemory(messages)
 JournalPages.save(journal)
-if wakes_job then
+if is_awaited and not reason then
   local is_rescheduled = redis.call("ZADD", queue.delayed, "XX", "CH", now_ms, id) == 1
   if is_rescheduled then
     Due.wake_owner_by(queue, now_ms)
