@@ -28,7 +28,9 @@ local JobRecord = require("queue.lib.storage.job_record")
 local Queue = require("queue.lib.storage.queue")
 local Record = require("queue.lib.storage.record")
 
-local now_ms, subscription, remembered_ms = Clock.now_ms(), ARGV.subscription, 3600000
+local args_per_message, messages_max = 3, 100
+local remembered_ms = 3600000 -- how long a repeated move is recognized
+local now_ms, subscription = Clock.now_ms(), ARGV.subscription
 local queues, config, is_current = FanOut.queues_from(
   KEYS, FIRST.part, KEYS.topic_settings, KEYS.due, KEYS.sessions, KEYS.shared, now_ms
 )
@@ -70,69 +72,104 @@ local function remove_moved_job(name)
   return moved
 end
 
-local args_per_message, messages_max = 3, 100
-local new, present = {}, {} -- `new` has the positions in ARGV of the ids that were not moved in before
-for at = FIRST.id, math.min(#ARGV, FIRST.id + args_per_message * messages_max - 1), args_per_message do
-  if not was_moved_in(ARGV[at]) then
-    new[#new + 1] = at
+-- The messages of this call that were not moved in before.
+local function new_messages()
+  local options = Options.decode(ARGV.options)
+  local journals = ARGV.journals ~= "" and cmsgpack.unpack(ARGV.journals) or {}
+  local count = math.min((#ARGV - FIRST.id + 1) / args_per_message, messages_max)
+  local messages = {}
+  for number = 1, count do
+    local offset = args_per_message * (number - 1)
+    local id = ARGV[FIRST.id + offset]
+    if not was_moved_in(id) then
+      messages[#messages + 1] = {
+        id = id,
+        name = ARGV[FIRST.name + offset],
+        data = ARGV[FIRST.data + offset],
+        options = Options.named(options[number]),
+        journal = journals[number] or "",
+        position = FIRST.id + offset, -- orders the messages that expire in the same millisecond
+      }
+    end
+  end
+  return messages
+end
+
+-- Returns the function that Store.message calls to acquire the message's slots. It first restores the marks of a job, because
+-- they say in which chain a cleanup waits. `old_job`: the job record that stayed here when the job moved away, or empty.
+local function slot_acquirer(message, old_job)
+  return function(queue, stored_id, key)
+    if old_job.in_saga then
+      JobRecord.create_returned(queue.messages, stored_id, old_job.keep_ms)
+    end
+    if old_job.has_stream then
+      Queue.mark_jobs(queue)
+      JobRecord.mark_has_stream(queue.messages, stored_id, JobRecord.read(queue.messages, stored_id))
+    end
+    local cleanup_of = Cleanup.restore_cleanup_marks(queue, stored_id, message.options.headers, message.journal)
+    return Chain.acquire_slots(queue, stored_id, key, cleanup_of)
   end
 end
-if #new == 0 then
+
+-- Stores a message in all queues, and remembers its move.
+local function store(message, present)
+  local stored_id, old_job = message.id, {}
+  if message.name ~= "" then
+    old_job = remove_moved_job(message.name) or {}
+    if not is_taken(message.name) then
+      stored_id = message.name
+    end
+  end
+  message.options.keep_ms = old_job.keep_ms
+  message.options.acquire = slot_acquirer(message, old_job)
+  for _, queue in ipairs(queues) do
+    -- The ids that a queue keeps for deduplication concern only publishes.
+    redis.call("ZREM", queue.seen, stored_id)
+    redis.call("HSET", queue.flow, Flow.sent_here_field, 1)
+  end
+  local is_stored = FanOut.store_for_all(queues, stored_id, "0", message.data, message.options, message.position, present) == 1
+  for _, queue in ipairs(queues) do
+    if is_stored and message.journal ~= "" then
+      Queue.mark_jobs(queue)
+      redis.call("HSET", queue.messages, Record.journal_field .. stored_id, message.journal)
+    end
+    redis.call("ZADD", queue.seen, now_ms + remembered_ms, message.id)
+    Due.wake_owner_by(queue, now_ms + remembered_ms)
+  end
+end
+
+-- Check the claim, and that the messages fit.
+local messages = new_messages()
+if #messages == 0 then
   return { OK, 0 }
 end
 if ARGV.claimed_until ~= "" and tonumber(ARGV.claimed_until) <= now_ms then
   return { CLAIM_EXPIRED, now_ms }
 end
-local refusal, excess = FanOut.admit_to_all(queues, config, #new, function(number)
-  return ARGV[new[number]]
-end, present)
+local function id_of(number)
+  return messages[number].id
+end
+local present = {} -- the ids that FanOut.admit_to_all finds in the topic
+local refusal, excess = FanOut.admit_to_all(queues, config, #messages, id_of, present)
 if refusal then
   return refusal
 end
+
+-- A message that returns to its own topic drops no other.
 local has_returning = false
-for _, at in ipairs(new) do
-  has_returning = has_returning or ARGV[at + 1] ~= ""
+for _, message in ipairs(messages) do
+  has_returning = has_returning or message.name ~= ""
 end
 for number, queue in ipairs(queues) do
   if has_returning and excess[number] > 0 then
     return { TOPIC_FULL, Queue.length(queue) }
   end
 end
-FanOut.make_room(queues, excess)
 
-local options = Options.decode(ARGV.options)
-local journals = ARGV.journals ~= "" and cmsgpack.unpack(ARGV.journals) or {}
-for _, at in ipairs(new) do
-  local id, name, data = ARGV[at], ARGV[at + 1], ARGV[at + 2]
-  local number = (at - FIRST.id) / args_per_message + 1
-  local own, journal = Options.named(options[number]), journals[number] or ""
-  local moved = name ~= "" and remove_moved_job(name) or {}
-  own.keep_ms = moved.keep_ms
-  own.acquire = function(queue, stored_id, key)
-    if moved.in_saga then
-      JobRecord.create_returned(queue.messages, stored_id, moved.keep_ms)
-    end
-    if moved.has_stream then
-      Queue.mark_jobs(queue)
-      JobRecord.mark_has_stream(queue.messages, stored_id, JobRecord.read(queue.messages, stored_id))
-    end
-    return Chain.acquire_slots(queue, stored_id, key, Cleanup.restore_cleanup_marks(queue, stored_id, own.headers, journal))
-  end
-  local known_as = name ~= "" and not is_taken(name) and name or id
-  for _, queue in ipairs(queues) do
-    -- The ids that a queue keeps for deduplication concern only publishes.
-    redis.call("ZREM", queue.seen, known_as)
-    redis.call("HSET", queue.flow, Flow.sent_here_field, 1)
-  end
-  local is_stored = FanOut.store_for_all(queues, known_as, "0", data, own, at, present) == 1
-  for _, queue in ipairs(queues) do
-    if is_stored and journal ~= "" then
-      Queue.mark_jobs(queue)
-      redis.call("HSET", queue.messages, Record.journal_field .. known_as, journal)
-    end
-    redis.call("ZADD", queue.seen, now_ms + remembered_ms, id)
-    Due.wake_owner_by(queue, now_ms + remembered_ms)
-  end
+-- Store the messages.
+FanOut.make_room(queues, excess)
+for _, message in ipairs(messages) do
+  store(message, present)
 end
 FanOut.wake_in_all(queues)
-return { OK, #new }
+return { OK, #messages }
