@@ -41,8 +41,10 @@ local sets = {
 
 -- The rank at which a page of a sorted set begins. If the last member has left, those with its score are shown again.
 local function start_in(set)
-  if last == "" then
-    return part == "finished" and redis.call("ZCOUNT", set, "-inf", "(" .. string.format("%.0f", Scores.finished_band)) or 0
+  if last == "" and part == "finished" then
+    return redis.call("ZCOUNT", set, "-inf", "(" .. string.format("%.0f", Scores.finished_band))
+  elseif last == "" then
+    return 0
   elseif part == "waiting" then
     return redis.call("ZLEXCOUNT", set, "-", "[" .. last)
   elseif tonumber(redis.call("ZSCORE", set, last)) == tonumber(place) then
@@ -67,19 +69,24 @@ local function start_in_list()
   return from, from == 0
 end
 
--- Pairs of member and place.
-local found = {}
-if sets[part] then
-  local start = start_in(sets[part])
-  found = redis.call("ZRANGE", sets[part], start, start + page_max - 1, "WITHSCORES")
-else
-  local start, is_found = start_in_list()
-  if not is_found then
-    return { OK, 1, last, tostring(start), Clock.now_ms() }
+-- Returns the members of a sorted set from this rank on, and their scores.
+local function range_of_set(set, start)
+  local found = redis.call("ZRANGE", set, start, start + page_max - 1, "WITHSCORES")
+  local members, scores = {}, {}
+  for number = 1, #found / 2 do
+    members[number], scores[number] = found[2 * number - 1], found[2 * number]
   end
-  for offset, id in ipairs(redis.call("LRANGE", KEYS.ready, start, start + page_max - 1)) do
-    found[#found + 1], found[#found + 2] = id, tostring(start + offset)
+  return members, scores
+end
+
+-- Returns the ids of the list from this index on, and their positions.
+local function range_of_list(start)
+  local ids = redis.call("LRANGE", KEYS.ready, start, start + page_max - 1)
+  local positions = {}
+  for number = 1, #ids do
+    positions[number] = tostring(start + number)
   end
+  return ids, positions
 end
 
 -- The id of a removed message stays in the list for a while. It may be kept as finished, or be used again.
@@ -95,42 +102,92 @@ local function is_elsewhere(id)
   return Job.is_finished(KEYS.messages, id) or redis.call("HEXISTS", KEYS.messages, Record.place_field .. id) == 1
 end
 
-local function wind_down_of(id, member)
-  local owner = part == "waiting" and Chain.owner(member)
-  local chain_begins = owner and Record.ordering_range(Record.chain_field .. owner)
-  local is_first = owner and redis.call("ZLEXCOUNT", KEYS.ordering_queue, chain_begins, "(" .. member) == 0
-  return redis.call("HGET", KEYS.messages, Record.wind_down_field .. (is_first and owner or id))
+-- The job whose wind-down a message carries. The first cleanup in the chain of a job carries that job's, and any other its own.
+local function wind_down_owner(id, member)
+  local chain_owner = part == "waiting" and Chain.owner(member)
+  if not chain_owner then
+    return id
+  end
+  local chain_start = Record.ordering_range(Record.chain_field .. chain_owner)
+  local is_first = redis.call("ZLEXCOUNT", KEYS.ordering_queue, chain_start, "(" .. member) == 0
+  return is_first and chain_owner or id
 end
 
-local more_at, member_at, place_at = 2, 3, 4 -- in the reply
-local reply, bytes = { OK, #found == 2 * page_max and 1 or 0, last, place, Clock.now_ms() }, 0
-for at = 1, #found, 2 do
-  local member, score = found[at], found[at + 1]
-  if bytes > bytes_max or part == "finished" and tonumber(score) >= Scores.cancelling_band then
-    reply[more_at] = bytes > bytes_max and 1 or 0
-    break
-  end
-  reply[member_at], reply[place_at] = member, score
+-- Returns the values of a message in the order of the reply, and their size; nil if the message is not to be shown.
+local function read_row(member, score)
   local id = part == "waiting" and Record.ordering_member_id(member) or member
-  local is_wanted = not only_cleanups or JobRecord.read(KEYS.messages, id).cleanup_of
-  local record, delivered, reason, job, result, progress, traceback = unpack(is_wanted and redis.call(
+  if only_cleanups and not JobRecord.read(KEYS.messages, id).cleanup_of then
+    return nil
+  end
+  local record, delivered, reason, job, result, progress, traceback = unpack(redis.call(
     "HMGET", KEYS.messages, id, Record.delivery_field .. id, Record.reason_field .. id, Record.job_field .. id,
     Record.result_field .. id, Record.progress_field .. id, Record.traceback_field .. id
-  ) or {})
-  if record and not is_elsewhere(id) then
-    local _, expires_at = Record.attributes_of(record)
-    local journal = Journal.read(KEYS.messages, id)
-    local wind_down = job and wind_down_of(id, member) or ""
-    local follows_batch = part == "waiting" and string.sub(Record.ordering_member_key(member), 1, 1) == Record.batch_field
-    record = record .. (KEYS.shared and (redis.call("HGET", KEYS.shared, id) or SharedPayloads.missing) or "")
-    bytes = bytes + #record + #(result or "") + #(progress or "") + #(traceback or "") + #(journal or "") + #wind_down
-    for _, value in ipairs({
-      id, part == "finished" and string.format("%.0f", score - Scores.finished_band) or score, record,
-      string.format("%.0f", expires_at), delivered or "", Record.without_claim(reason), reason and 1 or 0, follows_batch and 1 or 0,
-      job or "", result or "", progress or "", traceback or "", journal or "", wind_down,
-    }) do
-      reply[#reply + 1] = value
+  ))
+  if not record or is_elsewhere(id) then
+    return nil
+  end
+  local _, expires_at = Record.attributes_of(record)
+  local journal = Journal.read(KEYS.messages, id) or ""
+  local wind_down = job and redis.call("HGET", KEYS.messages, Record.wind_down_field .. wind_down_owner(id, member)) or ""
+  local follows_batch = part == "waiting" and string.sub(Record.ordering_member_key(member), 1, 1) == Record.batch_field
+  if KEYS.shared then
+    record = record .. (redis.call("HGET", KEYS.shared, id) or SharedPayloads.missing)
+  end
+  local row = {
+    id,
+    part == "finished" and string.format("%.0f", score - Scores.finished_band) or score,
+    record,
+    string.format("%.0f", expires_at),
+    delivered or "",
+    Record.without_claim(reason),
+    reason and 1 or 0, -- has_turn
+    follows_batch and 1 or 0,
+    job or "",
+    result or "",
+    progress or "",
+    traceback or "",
+    journal,
+    wind_down,
+  }
+  return row, #record + #(result or "") + #(progress or "") + #(traceback or "") + #journal + #wind_down
+end
+
+-- Returns the `rows` of a page, how many of the members it has `examined`, and `has_more` if another page follows.
+local function read_page(members, places)
+  local rows, bytes = {}, 0
+  for number, member in ipairs(members) do
+    local is_full = bytes > bytes_max
+    local is_past_part = part == "finished" and tonumber(places[number]) >= Scores.cancelling_band
+    if is_full or is_past_part then
+      return { rows = rows, examined = number - 1, has_more = is_full }
+    end
+    local row, row_bytes = read_row(member, places[number])
+    if row then
+      rows[#rows + 1] = row
+      bytes = bytes + row_bytes
     end
   end
+  return { rows = rows, examined = #members, has_more = #members == page_max }
+end
+
+local members, places
+if sets[part] then
+  members, places = range_of_set(sets[part], start_in(sets[part]))
+else
+  local start, is_found = start_in_list()
+  if not is_found then
+    return { OK, 1, last, tostring(start), Clock.now_ms() }
+  end
+  members, places = range_of_list(start)
+end
+local now_ms = Clock.now_ms()
+local page = read_page(members, places)
+local reply = { OK, page.has_more and 1 or 0, members[page.examined] or last, places[page.examined] or place, now_ms }
+local length = #reply
+for _, row in ipairs(page.rows) do
+  for at = 1, #row do
+    reply[length + at] = row[at]
+  end
+  length = length + #row
 end
 return reply

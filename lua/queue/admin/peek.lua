@@ -28,7 +28,7 @@ local SharedPayloads = require("queue.lib.storage.shared_payloads")
 
 local offset, limit = tonumber(ARGV.offset), math.min(ARGV.limit, Limits.peek_max)
 local scan_max, no_next_page = 10000, -1
-local sets = { delayed = KEYS.delayed, inflight = KEYS.inflight, waiting = KEYS.ordering_queue, dead = KEYS.dead }
+local timed_sets = { delayed = KEYS.delayed, inflight = KEYS.inflight, dead = KEYS.dead }
 
 -- Ids of the list, with an empty one in place of each that is to be skipped. Far behind the head, it is not known which ids
 -- came earlier.
@@ -40,7 +40,7 @@ local function list_page(past, count)
   local is_removed = Message.tombstone_reader(KEYS.removed)
   if past > 0 and past <= scan_max then
     for _, id in ipairs(redis.call("LRANGE", KEYS.ready, 0, past - 1)) do
-      is_removed(id)
+      is_removed(id) -- the reader must see each earlier id
     end
   end
   for at, id in ipairs(ids) do
@@ -49,63 +49,96 @@ local function list_page(past, count)
   return ids
 end
 
--- The state of a message, and its score in the set of that state if that is a time.
+-- The page of ready messages. Those with a priority come first.
+local function ready_ids()
+  local ids = redis.call("ZRANGE", KEYS.urgent, offset, offset + limit - 1)
+  local list_offset = math.max(offset - redis.call("ZCARD", KEYS.urgent), 0)
+  if #ids < limit then
+    for _, id in ipairs(list_page(list_offset, limit - #ids)) do
+      ids[#ids + 1] = id
+    end
+  end
+  return ids
+end
+
+-- The page of messages that wait for their ordering key.
+local function waiting_ids()
+  local ids = {}
+  for number, member in ipairs(redis.call("ZRANGE", KEYS.ordering_queue, offset, offset + limit - 1)) do
+    ids[number] = Record.ordering_member_id(member)
+  end
+  return ids
+end
+
+-- The page of the ids that the caller gave.
+local function given_ids()
+  local ids = {}
+  for id in string.gmatch(ARGV.ids, "%Z+") do
+    ids[#ids + 1] = id
+  end
+  return { unpack(ids, offset + 1, math.min(offset + limit, #ids)) }
+end
+
+-- Returns ids of a sorted set, and their times. A score is `band` plus the time.
+local function ids_and_times(set, first_rank, count, band)
+  local found = redis.call("ZRANGE", set, first_rank, first_rank + count - 1, "WITHSCORES")
+  local ids, times = {}, {}
+  for number = 1, #found / 2 do
+    ids[number], times[number] = found[2 * number - 1], found[2 * number] - band
+  end
+  return ids, times
+end
+
+local function finished_ids_and_times()
+  local first_rank = redis.call("ZCOUNT", KEYS.expiring, "-inf", Scores.finished_band - 1)
+  local total = redis.call("ZCOUNT", KEYS.expiring, Scores.finished_band, Scores.cancelling_band - 1)
+  local count = math.min(limit, total - offset)
+  if count <= 0 then
+    return {}, {}
+  end
+  return ids_and_times(KEYS.expiring, first_rank + offset, count, Scores.finished_band)
+end
+
+-- Returns the state of a message, and its time if that state has one.
 local function locate(id)
   if Job.is_finished(KEYS.messages, id) then
-    return "finished", redis.call("ZSCORE", KEYS.expiring, id) or Scores.finished_band
+    local score = redis.call("ZSCORE", KEYS.expiring, id)
+    return "finished", score and score - Scores.finished_band or 0
   end
-  for _, name in ipairs({ "delayed", "inflight", "dead" }) do
-    local score = redis.call("ZSCORE", sets[name], id)
+  for _, state in ipairs({ "delayed", "inflight", "dead" }) do
+    local score = redis.call("ZSCORE", timed_sets[state], id)
     if score then
-      return name, score
+      return state, tonumber(score)
     end
   end
   return redis.call("HEXISTS", KEYS.messages, Record.place_field .. id) == 1 and "waiting" or "ready"
 end
 
--- Pairs of member and score. The score is false for ready messages, and for given ids.
-local function page(state)
-  local pairs_of = {}
-  if ARGV.ids ~= "" then
-    for id in string.gmatch(ARGV.ids, "%Z+") do
-      pairs_of[#pairs_of + 1] = id
-      pairs_of[#pairs_of + 1] = false
-    end
-    return { unpack(pairs_of, 2 * offset + 1, math.min(2 * (offset + limit), #pairs_of)) }
-  end
-  if state == "finished" then
-    local first = redis.call("ZCOUNT", KEYS.expiring, "-inf", Scores.finished_band - 1)
-    local count = math.min(limit, redis.call("ZCOUNT", KEYS.expiring, Scores.finished_band, Scores.cancelling_band - 1) - offset)
-    return count > 0 and redis.call("ZRANGE", KEYS.expiring, first + offset, first + offset + count - 1, "WITHSCORES") or {}
-  end
-  if sets[state] then
-    return redis.call("ZRANGE", sets[state], offset, offset + limit - 1, "WITHSCORES")
-  end
-  local first = redis.call("ZRANGE", KEYS.urgent, offset, offset + limit - 1)
-  local past = math.max(offset - redis.call("ZCARD", KEYS.urgent), 0)
-  local rest = limit > #first and list_page(past, limit - #first) or {}
-  for _, ids in ipairs({ first, rest }) do
-    for _, id in ipairs(ids) do
-      pairs_of[#pairs_of + 1] = id
-      pairs_of[#pairs_of + 1] = false
-    end
-  end
-  return pairs_of
+-- Find the ids of the page.
+local has_ids = ARGV.ids ~= ""
+local ids
+local times = {}
+if has_ids then
+  ids = given_ids()
+elseif ARGV.state == "finished" then
+  ids, times = finished_ids_and_times()
+elseif timed_sets[ARGV.state] then
+  ids, times = ids_and_times(timed_sets[ARGV.state], offset, limit, 0)
+elseif ARGV.state == "waiting" then
+  ids = waiting_ids()
+else
+  ids = ready_ids()
 end
 
-local found, out, bytes, next_offset = page(ARGV.state), {}, 0, no_next_page
-local states, journals = {}, {}
-if #found == 2 * limit then
-  next_offset = offset + limit
-end
-for at = 1, #found, 2 do
-  local state, id, score = ARGV.state, found[at], found[at + 1]
-  if ARGV.ids ~= "" then
-    state, score = locate(id)
-  elseif state == "waiting" then
-    id, score = Record.ordering_member_id(id), nil
+-- Read their messages, up to the read budget.
+local next_offset = #ids == limit and offset + limit or no_next_page
+local values, states, journals = {}, {}, {}
+local bytes = 0
+for number, id in ipairs(ids) do
+  local state, at_ms = ARGV.state, times[number]
+  if has_ids then
+    state, at_ms = locate(id)
   end
-  local at_ms = score and score - (state == "finished" and Scores.finished_band or 0)
   local record, delivered, reason, traceback, job = unpack(redis.call(
     "HMGET", KEYS.messages, id, Record.delivery_field .. id, Record.reason_field .. id, Record.traceback_field .. id,
     Record.job_field .. id
@@ -115,22 +148,23 @@ for at = 1, #found, 2 do
   end
   if record then
     if bytes > Limits.script_read_bytes_max then
-      next_offset = offset + (at - 1) / 2
+      next_offset = offset + number - 1
       break
     end
-    local journal = state == "delayed" and ARGV.with_journals == "1" and Journal.read(KEYS.messages, id) or ""
+    local shows_journal = state == "delayed" and ARGV.with_journals == "1"
+    local journal = shows_journal and Journal.read(KEYS.messages, id) or ""
     bytes = bytes + #record + ReadBudget.journal_read_factor * #journal
-    out[#out + 1] = id
-    out[#out + 1] = at_ms and string.format("%.0f", math.ceil(at_ms)) or ""
-    out[#out + 1] = delivered or ""
-    out[#out + 1] = record
-    out[#out + 1] = Record.without_claim(reason)
-    out[#out + 1] = traceback or ""
-    out[#out + 1] = job or ""
+    values[#values + 1] = id
+    values[#values + 1] = at_ms and string.format("%.0f", math.ceil(at_ms)) or ""
+    values[#values + 1] = delivered or ""
+    values[#values + 1] = record
+    values[#values + 1] = Record.without_claim(reason)
+    values[#values + 1] = traceback or ""
+    values[#values + 1] = job or ""
     states[#states + 1], journals[#journals + 1] = state, journal
   end
 end
 if ARGV.with_journals == "1" then
-  return { OK, next_offset, out, Clock.now_ms(), states, journals }
+  return { OK, next_offset, values, Clock.now_ms(), states, journals }
 end
-return { OK, next_offset, out, Clock.now_ms() }
+return { OK, next_offset, values, Clock.now_ms() }

@@ -36,49 +36,87 @@ local function retries_in(journal)
   return table.concat(retries)
 end
 
-local tombstones = redis.call("HGET", KEYS.removed, Queue.tombstone_total_field) or 0
-local total = redis.call("LLEN", KEYS.ready) - tombstones + Count.finished(KEYS.expiring)
-for _, set in ipairs({ KEYS.delayed, KEYS.inflight, KEYS.urgent, KEYS.ordering_queue, KEYS.dead }) do
-  total = total + redis.call("ZCARD", set)
+local function count_messages()
+  local tombstones = redis.call("HGET", KEYS.removed, Queue.tombstone_total_field) or 0
+  local total = redis.call("LLEN", KEYS.ready) - tombstones + Count.finished(KEYS.expiring)
+  for _, set in ipairs({ KEYS.delayed, KEYS.inflight, KEYS.urgent, KEYS.ordering_queue, KEYS.dead }) do
+    total = total + redis.call("ZCARD", set)
+  end
+  return total
 end
 
-local cursor_at, after_at = 2, 3 -- in the reply
-local reply, count, bytes = { OK, ARGV.cursor, ARGV.after, total }, 0, 0
-for _ = 1, steps_max do
-  local cursor, fields = unpack(redis.call("HSCAN", KEYS.messages, reply[cursor_at], "COUNT", fields_per_step))
-  local ids, records = {}, {}
+-- One step of HSCAN: the `ids` that sort after `after`, their `records` by id, the `bytes` that were read, and the `next_cursor`.
+local function scan_step(cursor, after)
+  local next_cursor, fields = unpack(redis.call("HSCAN", KEYS.messages, cursor, "COUNT", fields_per_step))
+  local ids, records, bytes = {}, {}, 0
   for at = 1, #fields, 2 do
     local field, value = fields[at], fields[at + 1]
     bytes = bytes + #value
-    if Record.is_record_field(field) and field > reply[after_at] then
-      ids[#ids + 1], records[field] = field, value
+    if Record.is_record_field(field) and field > after then
+      ids[#ids + 1] = field
+      records[field] = value
     end
   end
-  -- One step returns all of a small hash, whose shared payloads may be large. Only such a step is split, because any other could
-  -- cover more fields when it is repeated.
-  local can_split = KEYS.shared and reply[cursor_at] == "0" and cursor == "0"
-  if can_split then
-    table.sort(ids)
+  return { ids = ids, records = records, bytes = bytes, next_cursor = next_cursor }
+end
+
+-- The searchable fields of a message, and the `bytes` that were read besides its record.
+local function read_message(id, record)
+  local delivered, reason, has_journal =
+    unpack(redis.call("HMGET", KEYS.messages, Record.delivery_field .. id, Record.reason_field .. id, Record.journal_field .. id))
+  local is_delayed_job = has_journal and redis.call("ZSCORE", KEYS.delayed, id)
+  local journal = is_delayed_job and Journal.read(KEYS.messages, id) or ""
+  local payload = ""
+  if KEYS.shared then
+    payload = redis.call("HGET", KEYS.shared, id) or SharedPayloads.missing
   end
-  for _, id in ipairs(ids) do
-    local delivered, reason, has_journal =
-      unpack(redis.call("HMGET", KEYS.messages, Record.delivery_field .. id, Record.reason_field .. id, Record.journal_field .. id))
-    local journal = has_journal and redis.call("ZSCORE", KEYS.delayed, id) and Journal.read(KEYS.messages, id) or ""
-    local payload = KEYS.shared and (redis.call("HGET", KEYS.shared, id) or SharedPayloads.missing) or ""
-    count, bytes = count + 1, bytes + #payload + #(delivered or "") + ReadBudget.journal_read_factor * #journal
-    reply[#reply + 1] = id
-    reply[#reply + 1] = records[id] .. payload
-    reply[#reply + 1] = Record.error_of(delivered or "")
-    reply[#reply + 1] = Record.without_claim(reason)
-    reply[#reply + 1] = retries_in(journal)
-    if can_split and bytes > bytes_max then
-      reply[after_at] = id
-      return reply
+  return {
+    id = id,
+    record = record .. payload,
+    error = delivered and Record.error_of(delivered) or "",
+    reason = reason and Record.without_claim(reason) or "",
+    retries = is_delayed_job and retries_in(journal) or "",
+    bytes = #payload + #(delivered or "") + ReadBudget.journal_read_factor * #journal,
+  }
+end
+
+-- Returns the messages of a page, and the `cursor` and `after` of the next page.
+local function read_page(cursor, after)
+  local messages, bytes = {}, 0
+  for _ = 1, steps_max do
+    local step = scan_step(cursor, after)
+    bytes = bytes + step.bytes
+    -- One step returns all of a small hash, whose shared payloads may be large. Only such a step is split between pages, because
+    -- any other could cover more fields when it is repeated.
+    local is_whole_hash = cursor == "0" and step.next_cursor == "0"
+    local can_split = is_whole_hash and KEYS.shared
+    if can_split then
+      table.sort(step.ids)
+    end
+    for _, id in ipairs(step.ids) do
+      local message = read_message(id, step.records[id])
+      messages[#messages + 1] = message
+      bytes = bytes + message.bytes
+      if can_split and bytes > bytes_max then
+        return messages, cursor, id
+      end
+    end
+    cursor, after = step.next_cursor, ""
+    if cursor == "0" or #messages >= messages_max or bytes > bytes_max then
+      break
     end
   end
-  reply[cursor_at], reply[after_at] = cursor, ""
-  if cursor == "0" or count >= messages_max or bytes > bytes_max then
-    break
-  end
+  return messages, cursor, after
+end
+
+local total = count_messages()
+local messages, next_cursor, next_after = read_page(ARGV.cursor, ARGV.after)
+local reply = { OK, next_cursor, next_after, total }
+for _, message in ipairs(messages) do
+  reply[#reply + 1] = message.id
+  reply[#reply + 1] = message.record
+  reply[#reply + 1] = message.error
+  reply[#reply + 1] = message.reason
+  reply[#reply + 1] = message.retries
 end
 return reply
