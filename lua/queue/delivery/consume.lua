@@ -39,7 +39,8 @@ end
 local consumer_id = ARGV.consumer_id
 -- Only a call with all keys of the queue has `flow`, and only a subscription has `shared`.
 local has_empty_settings = packed_settings == Queue.empty_settings and KEYS.flow and not KEYS.shared
-local wants_one_plain = ARGV.max == "1" and (packed_settings == "" and consumer_id == "" or has_empty_settings)
+-- A plain list, whose settings are "", has neither attributes nor waiting consumers. A topic with empty settings may have both.
+local wants_one_plain = ARGV.max == "1" and (has_empty_settings or (packed_settings == "" and consumer_id == ""))
 local is_new_request = wants_one_plain and (ARGV.fingerprint == "" or redis.call("EXISTS", KEYS.outcome) == 0)
 local due_score = is_new_request and redis.call("ZSCORE", KEYS.due, KEYS.ready)
 if due_score and due_score ~= "inf" then
@@ -51,34 +52,38 @@ if due_score and due_score ~= "inf" then
     may_take = WaitingConsumers.may_take_head(KEYS.waiting_consumers, KEYS.urgent, KEYS.removed, consumer_id, now_ms)
   end
   local id = may_take and redis.call("LPOP", KEYS.ready)
-  if may_take and not id and consumer_id == "" then
-    return { OK }
-  end
-  -- An id without a record is left over from a partial loss of data: there is nothing to deliver.
-  local stored = id and redis.call("HMGET", KEYS.messages, id, Record.delivery_field .. id)
-  local record, previous_delivery = stored and stored[1], stored and stored[2]
-  local priority, expires_at, key
-  if has_empty_settings and record then
-    priority, expires_at, key = Record.attributes_of(record)
-  end
-  if has_empty_settings and (previous_delivery or expires_at and expires_at > 0) then
-    -- The message may have expired, or have to be delivered alone. The general path decides.
-    redis.call("LPUSH", KEYS.ready, id)
-  elseif record then
-    local generation = Receipt.generation_of(ARGV.fence)
-    local delivery_record, delivery, attempt =
-      Record.begin_delivery(previous_delivery, now_ms, us, ARGV.consumer, generation, priority, 0, key)
-    if consumer_id ~= "" then
-      redis.call("ZREM", KEYS.waiting_consumers, consumer_id)
+  if id then
+    local stored = redis.call("HMGET", KEYS.messages, id, Record.delivery_field .. id)
+    local record, previous_delivery = stored[1], stored[2]
+    local priority, key
+    local expires_at = 0
+    if has_empty_settings and record then
+      priority, expires_at, key = Record.attributes_of(record)
     end
-    redis.call("HSET", KEYS.messages, Record.delivery_field .. id, delivery_record)
-    redis.call("ZADD", KEYS.inflight, ends_at, id)
-    if ARGV.fingerprint ~= "" then
-      Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, Take.outcome_of_one(id, delivery))
+    if has_empty_settings and (previous_delivery or expires_at > 0) then
+      -- The message may have expired, or have to be delivered alone. The general path decides.
+      redis.call("LPUSH", KEYS.ready, id)
+    elseif record then
+      local generation = Receipt.generation_of(ARGV.fence)
+      local delivery_record, delivery, attempt =
+        Record.begin_delivery(previous_delivery, now_ms, us, ARGV.consumer, generation, priority, 0, key)
+      if consumer_id ~= "" then
+        redis.call("ZREM", KEYS.waiting_consumers, consumer_id)
+      end
+      redis.call("HSET", KEYS.messages, Record.delivery_field .. id, delivery_record)
+      redis.call("ZADD", KEYS.inflight, ends_at, id)
+      if ARGV.fingerprint ~= "" then
+        Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, Take.outcome_of_one(id, delivery))
+      end
+      return { OK, id, Receipt.build(generation, delivery, id), attempt, record }
     end
-    return { OK, id, Receipt.build(generation, delivery, id), attempt, record }
+    -- An id without a record is left over from a partial loss of data. The paths below take the next message.
+  elseif may_take and consumer_id == "" then
+    return { OK } -- the topic is empty, and the consumer does not wait
   end
 end
+
+-- Check the keys, and reply to a retry with the deliveries of the first call.
 local has_settings = packed_settings and packed_settings ~= ""
 if has_settings or KEYS.shared then
   local refusal = Queue.refuse_keys(packed_settings, KEYS.flow, KEYS.shared)

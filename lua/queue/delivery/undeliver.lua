@@ -12,9 +12,9 @@
 --   OK undelivered: number of messages requeued
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight; examines 100 messages of each priority
 -- Retry: safe without a fingerprint, or with the same caller
-local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
 local Limits = require("limits")
+local ConsumeOutcome = require("queue.lib.delivery.consume_outcome")
 local Delivery = require("queue.lib.delivery.delivery")
 local Ending = require("queue.lib.delivery.ending")
 local Receipt = require("queue.lib.delivery.receipt")
@@ -31,58 +31,29 @@ local queue, refusal = Queue.open(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
-local messages, now_ms, scan_max, callers_bytes_max = queue.messages, queue.now_ms, 100, 1000
-
--- Whether the first delivery of this call is in the outcome. If not, the outcome belongs to a later retry of the request.
-local function has_these_deliveries(outcome, from)
-  for at = from, #outcome, 2 do
-    if outcome[at] == ARGV[FIRST.id] then
-      return outcome[at + 1] == ARGV[FIRST.delivery]
-    end
-  end
-  return false
-end
-
--- Deletes the first outcome of the request, or removes one retry from it. Returns whether these deliveries may be requeued.
-local function revoke_outcome()
-  local packed = redis.call("GET", KEYS.outcome)
-  local kept = packed and cmsgpack.unpack(packed)
-  if not kept or kept[Idempotency.fingerprint_at] ~= ARGV.fingerprint then
-    return false
-  end
-  local first_outcome = kept[Idempotency.reply_at]
-  -- The outcome ends with the id and delivery of each message. In that of queue.ack_consume, the codes of the acknowledged
-  -- messages come first.
-  local has_codes = type(first_outcome[2]) == "table"
-  local deliveries_at = has_codes and 3 or 2
-  if not has_these_deliveries(first_outcome, deliveries_at) then
-    return false
-  end
-  local times_repeated, callers_gone = kept[Idempotency.repeats_at] or 0, kept[Idempotency.callers_gone_at] or ""
-  if ARGV.caller ~= "" and string.find(callers_gone, ARGV.caller, 1, true) then
-    return false
-  end
-  if times_repeated > 0 then
-    -- Only the last callers are remembered. A call is sent again within seconds.
-    kept[Idempotency.repeats_at] = times_repeated - 1
-    kept[Idempotency.callers_gone_at] = string.sub(callers_gone, -callers_bytes_max) .. " " .. ARGV.caller
-  else
-    kept[Idempotency.reply_at] = { unpack(first_outcome, 1, deliveries_at - 1) }
-  end
-  -- The outcome of queue.consume has only its deliveries.
-  if #kept[Idempotency.reply_at] > 1 then
-    redis.call("SET", KEYS.outcome, cmsgpack.pack(kept), "KEEPTTL")
-  else
-    redis.call("DEL", KEYS.outcome)
-  end
-  return times_repeated == 0
-end
-
+local messages, now_ms = queue.messages, queue.now_ms
+local scan_max = 100
 Memory.ignore_maxmemory(queue.due)
-if ARGV.fingerprint ~= "" and not revoke_outcome() then
-  return { OK, 0 }
+
+-- With a request id, retries may have got the same deliveries. These are requeued only when all responses are lost.
+if ARGV.fingerprint ~= "" then
+  local outcome = ConsumeOutcome.read(KEYS.outcome, ARGV.fingerprint)
+  -- An outcome with other deliveries belongs to a later retry of the request.
+  if not outcome or not ConsumeOutcome.has_delivery(outcome, ARGV[FIRST.id], ARGV[FIRST.delivery]) then
+    return { OK, 0 }
+  end
+  local was_counted = ARGV.caller ~= "" and string.find(outcome.callers_gone, ARGV.caller, 1, true)
+  if was_counted then
+    return { OK, 0 }
+  end
+  if outcome.repeats > 0 then
+    ConsumeOutcome.count_lost_response(KEYS.outcome, outcome, ARGV.caller)
+    return { OK, 0 }
+  end
+  ConsumeOutcome.remove_deliveries(KEYS.outcome, outcome)
 end
 
+-- The id at this index, from 0, among the ready messages of a priority.
 local function ready_at(at, priority)
   if priority == 0 then
     return redis.call("LINDEX", queue.ready, at)
@@ -111,7 +82,8 @@ local function returned_before(place, priority)
   return first
 end
 
--- Puts messages of one priority back in the order of their places, among those that came back earlier.
+-- Puts messages of one priority back in the order of their places, among those that came back earlier. A message's place is
+-- the time when it first left the head. The earlier ones are taken out, and both lists are merged onto the head, last one first.
 local function put_back_in_order(returned, priority)
   local first = returned_before(returned[#returned].place, priority)
   if #first > 0 and priority == 0 then
@@ -133,21 +105,31 @@ local function put_back_in_order(returned, priority)
   end
 end
 
-local undelivered, ended, has_timed_out, by_priority, current = 0, 0, false, {}, Receipt.generation_of(ARGV.fence)
+-- End the deliveries, and collect the messages that become ready again.
+local current_generation = Receipt.generation_of(ARGV.fence)
+local undelivered, ended = 0, 0
+local has_timed_out = false
+local by_priority = {}
 local count = math.min((#ARGV - FIRST.id + 1) / Delivery.stride, Limits.consume_batch_max)
 for index = 0, count - 1 do
   local offset = Delivery.stride * index
   local id, delivery, generation = ARGV[FIRST.id + offset], ARGV[FIRST.delivery + offset], ARGV[FIRST.generation + offset]
-  local code, delivered = Receipt.look_up(queue, id, delivery, generation, current)
+  local code, delivered = Receipt.look_up(queue, id, delivery, generation, current_generation)
   if code == OK then
     local priority, expires_at, key = Record.attributes_of_delivery(delivered)
-    local how = Job.is_cancelled(queue, id) and "cancelled" or expires_at > 0 and expires_at <= now_ms and "expired"
+    local ends_as
+    if Job.is_cancelled(queue, id) then
+      ends_as = "cancelled"
+    elseif expires_at > 0 and expires_at <= now_ms then
+      ends_as = "expired"
+    end
     redis.call("ZREM", queue.inflight, id)
     undelivered = undelivered + 1
-    if how and ended < Limits.jobs_at_once_max and ReadBudget.has_room(queue) then
+    if ends_as and ended < Limits.jobs_at_once_max and ReadBudget.has_room(queue) then
       ended = ended + 1
-      Ending.end_message(queue, id, how, key)
-    elseif how then
+      Ending.end_message(queue, id, ends_as, key)
+    elseif ends_as then
+      -- This call has ended enough messages. The delivery times out now, so the partition owner ends this one.
       redis.call("ZADD", queue.inflight, now_ms, id)
       has_timed_out = true
     else
@@ -163,6 +145,8 @@ end
 if has_timed_out then
   Due.wake_owner_by(queue, now_ms)
 end
+
+-- Requeue the collected messages.
 for priority, returned in pairs(by_priority) do
   table.sort(returned, function(left, other)
     return left.place < other.place

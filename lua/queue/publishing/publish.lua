@@ -33,11 +33,13 @@ if fence ~= ARGV.fence then
 end
 -- The settings are false for a new topic, and "" for one that is a plain list. Only a subscription has the key `shared`.
 if packed_settings ~= "" or KEYS.shared then
-  -- Only the first message of a topic comes here without settings: the topic is listed then, which needs another key.
-  local refusal =
-    Queue.refuse_keys(packed_settings, KEYS.flow, KEYS.shared) or not KEYS.flow and { TOPIC_KEYS_WANTED, Queue.for_this_call }
+  local refusal = Queue.refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
   if refusal then
     return refusal
+  end
+  -- Only the first message of a topic comes here without settings: the topic is listed then, which needs another key.
+  if not KEYS.flow then
+    return { TOPIC_KEYS_WANTED, Queue.for_this_call }
   end
 end
 if ARGV.fingerprint ~= "" then
@@ -57,8 +59,11 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
     Queue.list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
   end
   local stored = redis.call("HSETNX", KEYS.messages, ARGV.id, Record.plain(now_ms, ARGV.data))
-  if stored == 1 and redis.call("RPUSH", KEYS.ready, ARGV.id) > MemoryReserve.backlog_min and ARGV.reserves == "1" then
-    MemoryReserve.reserve(KEYS.messages, ARGV.id)
+  if stored == 1 then
+    local ready_length = redis.call("RPUSH", KEYS.ready, ARGV.id)
+    if ready_length > MemoryReserve.backlog_min and ARGV.reserves == "1" then
+      MemoryReserve.reserve(KEYS.messages, ARGV.id)
+    end
   end
   -- A duplicate that may be a dead letter takes the slow path, which has the keys to check that.
   if stored == 1 or not Message.may_be_dead(KEYS.messages, ARGV.id) then
@@ -72,12 +77,14 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
   end
 end
 
+-- The second fast path: any number of such messages. If one of their ids is taken, it leaves all to the general path.
 local messages = ARGV.batch ~= "" and cmsgpack.unpack(ARGV.batch) or { ARGV.id, ARGV.delay_ms, ARGV.data }
 for at = MessageList.delay_at, #messages, MessageList.stride do
   is_plain = is_plain and messages[at] == "0"
 end
 if is_plain then
-  if Store.plainly(KEYS.messages, KEYS.ready, now_ms, messages, 1, MessageList.stride, ARGV.reserves == "1") then
+  local are_stored = Store.plainly(KEYS.messages, KEYS.ready, now_ms, messages, 1, MessageList.stride, ARGV.reserves == "1")
+  if are_stored then
     local reply = { OK }
     for number = 1, #messages / MessageList.stride do
       reply[number + 1] = 1
@@ -102,9 +109,11 @@ queue.reserves = ARGV.reserves == "1"
 if queue.config.subscriptions then
   return FanOut.refuse_subscribed(queue.config)
 end
-local refusal, excess = Store.admit(queue, #messages / MessageList.stride, function(number)
+local count = #messages / MessageList.stride
+local function id_of(number)
   return messages[MessageList.stride * (number - 1) + MessageList.id_at]
-end, present)
+end
+local refusal, excess = Store.admit(queue, count, id_of, present)
 if refusal then
   return refusal
 end
@@ -117,9 +126,9 @@ if excess > 0 then
 end
 local reply = { OK }
 local options = Options.decode(ARGV.options)
-for at = 1, #messages, MessageList.stride do
+for number = 1, count do
+  local at = MessageList.stride * (number - 1) + MessageList.id_at
   local id, delay_ms, data = messages[at], messages[at + 1], messages[at + 2]
-  local number = #reply -- the reply has OK, and a value for each earlier message
   local message_options = Options.named(options[number])
   local is_stored = not present[id] and Store.message(queue, id, delay_ms, data, message_options, at) == 1
   reply[number + 1] = is_stored and 1 or Message.present_as(KEYS.messages, KEYS.delayed, id)

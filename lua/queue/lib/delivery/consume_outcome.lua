@@ -1,0 +1,62 @@
+-- The kept outcome of a request that got deliveries, as queue.undeliver reads and changes it. Parsed, it has these fields:
+--   reply          the code; for queue.ack_consume a list with the codes of its acks; then the id and delivery of each message
+--   deliveries_at  the position of the first id in `reply`
+--   repeats        how many retries got the same deliveries, less the responses that are known to be lost
+--   callers_gone   the callers whose responses were lost, with a space before each
+--   stored         the list in Redis (see lib/idempotency)
+local Idempotency = require("lib.idempotency")
+
+local ConsumeOutcome = {}
+
+-- Only the last callers are remembered. A call is sent again within seconds.
+local callers_bytes_max = 1000
+
+-- The outcome of the request with this fingerprint; nil if there is none.
+function ConsumeOutcome.read(key, fingerprint)
+  local packed = redis.call("GET", key)
+  local stored = packed and cmsgpack.unpack(packed)
+  if not stored or stored[Idempotency.fingerprint_at] ~= fingerprint then
+    return nil
+  end
+  local reply = stored[Idempotency.reply_at]
+  local has_ack_codes = type(reply[2]) == "table"
+  return {
+    reply = reply,
+    deliveries_at = has_ack_codes and 3 or 2,
+    repeats = stored[Idempotency.repeats_at] or 0,
+    callers_gone = stored[Idempotency.callers_gone_at] or "",
+    stored = stored,
+  }
+end
+
+function ConsumeOutcome.has_delivery(outcome, id, delivery)
+  local reply = outcome.reply
+  for at = outcome.deliveries_at, #reply, 2 do
+    if reply[at] == id then
+      return reply[at + 1] == delivery
+    end
+  end
+  return false
+end
+
+-- Records that one of several responses with these deliveries did not reach its caller.
+function ConsumeOutcome.count_lost_response(key, outcome, caller)
+  local stored = outcome.stored
+  stored[Idempotency.repeats_at] = outcome.repeats - 1
+  stored[Idempotency.callers_gone_at] = string.sub(outcome.callers_gone, -callers_bytes_max) .. " " .. caller
+  redis.call("SET", key, cmsgpack.pack(stored), "KEEPTTL")
+end
+
+-- Removes the deliveries, so that a later retry consumes again. The codes of acks stay.
+function ConsumeOutcome.remove_deliveries(key, outcome)
+  local rest = { unpack(outcome.reply, 1, outcome.deliveries_at - 1) }
+  local has_ack_codes = #rest > 1
+  if has_ack_codes then
+    outcome.stored[Idempotency.reply_at] = rest
+    redis.call("SET", key, cmsgpack.pack(outcome.stored), "KEEPTTL")
+  else
+    redis.call("DEL", key)
+  end
+end
+
+return ConsumeOutcome
