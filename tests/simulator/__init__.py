@@ -31,4 +31,14 @@ Scripted tests:
 Rules and clients that also work on real processes belong in tests/chaos. The simulator imports them from there.
 
 test_recovery_cost.py shows how to drive a cluster directly.
+
+Commands, which need Linux and a C compiler:
+    python -m tests.simulator --seed 17 --story          repeats one run, given the same revision and release of Python
+    make simulate SEEDS=1000 ARGS="--all --coverage"     shows which faults struck at which moments
+    python -m tests.simulator.known_bugs --seeds 400     checks that it finds deliberate defects
+
+Most faults strike while a message is in flight, which random timing would rarely hit. Rare races need a scripted test.
+
+The simulator does not show uvloop, the kernel's sockets, SQLite, the files of Redis, Sentinel or Redis Cluster. Its
+clients use no API keys, blocking client or event streams, and only tests/model checks the order of a wait queue.
 """

@@ -1,5 +1,9 @@
 """The checkers: pure functions that take a history and return its violations.
 
+An operation without a response may or may not have taken effect. Whatever Redis loses, no lock may have two holders.
+A lost message is excused only by a loss of data that can explain it, and after a failover only if the cluster reports
+that loss.
+
 No checker flags a history that a correct service can produce. self_tests/test_checkers.py shows what each one flags.
 """
 

@@ -13,6 +13,8 @@ script call, and after `=>` the state at the end of the pass.
 After an intended change, rewrite the files and review their diff:
 
     python -m tests.server.decisions.generations.traces
+
+For generated cases, compare the output of `histories 1000` in this package.
 """
 
 import asyncio
