@@ -199,6 +199,26 @@ test("a callback without its step's async context gets a warning, and AsyncResou
   assert.match(String(log.warnings), /without the job's async context/);
 });
 
+for (const opener of ["attempt", "step", "run", "job"]) {
+  test(`values from the listener of a socket that an earlier ${opener} has opened get a warning`, async (t) => {
+    let socket;
+    const { job, tasks, log } = await durable(t, async ({ retrying, sleep }) => {
+      const talk = () => {
+        if (socket) return socket.runInAsyncScope(() => currentJob().emit("dropped"));
+        socket = new AsyncResource("socket");
+        if (opener === "attempt") throw new Error("down");
+      };
+      if (opener === "job") return talk();
+      await retrying({ backoffMs: 0 }).step("a", talk);
+      if (opener === "run") await sleep("pause", 1);
+      await retrying().step("b", talk);
+    });
+    await job.result();
+    if (opener === "job") await (await tasks.enqueue("run", [])).result();
+    assert.equal(log.warnings.filter((warning) => /has ended.*AsyncResource/.test(warning)).length, 1);
+  });
+}
+
 test("a callback that emits after its job has returned causes no gap", async (t) => {
   const { job } = await durable(t, ({ emit }) => {
     emit(1);

@@ -8,6 +8,10 @@ import { GAP } from "./stream-buffer";
 import { type StepName, StreamSender } from "./stream-sender";
 
 const VALUE_BYTES_MAX = 16 * 1024;
+const ENDED_CONTEXT =
+  "emits values that are dropped, because their async context is that of a step's attempt or a run that has ended. " +
+  "If they come from the listener of a reused socket, wrap it in AsyncResource.bind(). Otherwise await or stop " +
+  "the code that emits them.";
 
 /** One call of a step's function, or the code outside of steps. */
 interface Output {
@@ -34,9 +38,9 @@ export class Emitter {
   }
 
   emit(value: unknown, output = this.outside): void {
-    if (!output.isOpen) return;
-    if (this.hasEnded) {
-      this.hasLateValues ||= output !== this.outside;
+    if (!output.isOpen || this.hasEnded) {
+      this.hasLateValues ||= output.isOpen && output !== this.outside;
+      this.warn(ENDED_CONTEXT);
       return;
     }
     this.beginOnce(output);

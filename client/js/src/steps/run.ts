@@ -231,7 +231,7 @@ export class Run {
 
   /** After a cancel it still emits, because a job that ignores the cancel may be done. */
   emit(value: unknown): void {
-    if (this.suspension) return;
+    if (this.suspension && !this.isOver) return;
     const emitter = this.openStream();
     const scope = this.callerScope;
     if (scope !== currentScope() && [...scope.open].some(({ kind }) => kind === "step")) emitter.warn(LOST_CONTEXT);
