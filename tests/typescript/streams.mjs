@@ -280,6 +280,40 @@ for (const [kind, warning] of [
   });
 }
 
+for (const [resource, concurrency, key, warning] of [
+  ["slot", 1, undefined, /every slot of its worker/],
+  ["ordering key", 2, "k", /the same key "k"/],
+]) {
+  test(`a job that reads the stream of a job that needs its ${resource} logs why it waits`, async (t) => {
+    shorten(t, "tasks/result-waits", "CHECK_EVERY_MS", 1);
+    const { sp, log } = client(t);
+    const tasks = sp.tasks(`reader needs ${resource} ${process.pid}`, KEEP);
+    const reader = async () => read(await tasks.enqueue("writer", [], { key }));
+    await tasks.enqueue("reader", [], { key });
+    tasks.worker({ reader, writer() {} }, { concurrency });
+    await until(() => log.warnings.length);
+    assert.match(log.warnings[0], warning);
+  });
+}
+
+test("a cleanup reads the stream of a job that waits for the key of its job's parent", async (t) => {
+  const { sp, tasks, events } = await durable(t, () => {}, {
+    order: () => currentJob().child("pay", payments.call("pay", [])),
+    note: () => currentJob().emit("noted"),
+  });
+  const payments = sp.tasks(`stream payments ${process.pid}`);
+  await tasks.enqueue("order", [], { key: "customer" });
+  const note = await tasks.enqueue("note", [], { key: "customer" });
+  payments.worker({
+    async pay() {
+      await currentJob().onFailure("refund", payments.call("refund", []));
+      throw new Reject("declined");
+    },
+    refund: async () => events.push(...(await read(note))),
+  });
+  await until(() => events.includes("null: noted"));
+});
+
 test("the first value goes at once, and later ones share a request", async (t) => {
   shorten(t, "steps/stream-sender", "INTERVAL_MS", 10 * HANG_MS);
   const handle = async ({ emit }) => {

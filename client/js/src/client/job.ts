@@ -87,7 +87,7 @@ export class Job<Result = unknown> {
     checkOptions(options, ["after", "signal"]);
     const { signal } = options;
     const { transport, workerChecks } = this.#context;
-    const reader = new StreamReader(transport, workerChecks, this, options);
+    const reader = new StreamReader(transport, workerChecks, this, () => this.reportWaiter(signal), options);
     if (this.#publish) await this.#publishRow(signal);
     let found: JobStatus;
     do {

@@ -4,6 +4,7 @@ import type { Schemas } from "../common/api";
 import { now, sleep } from "../common/clock";
 import { clientClosed, explainOldNodes } from "../common/errors";
 import type { Transport } from "../transport/transport";
+import { CHECK_EVERY_MS, ResultWait } from "./result-waits";
 import type { WorkerChecks } from "./worker-check";
 
 /** The least time between two requests, so that a reader's cost does not grow with the rate of values. */
@@ -36,6 +37,7 @@ export class StreamReader {
     private readonly transport: Transport,
     private readonly workerChecks: WorkerChecks,
     private readonly job: { topic: string; id: string },
+    private readonly reportWaiter: () => Promise<void>,
     { after, signal }: StreamOptions,
   ) {
     this.closeCount = transport.closeCount;
@@ -45,8 +47,9 @@ export class StreamReader {
 
   /** The items up to the job's end. */
   async *items<Value>(): AsyncGenerator<StreamItem<Value>, void> {
+    await this.reportWaiter();
     for (;;) {
-      const page = await this.poll();
+      const page = await this.nextPage();
       for (const item of page.items) {
         this.signal?.throwIfAborted();
         this.after = item.id;
@@ -56,12 +59,33 @@ export class StreamReader {
     }
   }
 
-  private async poll(): Promise<Schemas["StreamPage"]> {
+  /** Waits for items or the job's end. The caller may be a job that itself keeps this job from running. */
+  private async nextPage(): Promise<Schemas["StreamPage"]> {
+    const { transport, signal } = this;
+    const { topic, id } = this.job;
+    const ownTopicWait = ResultWait.begin(topic);
+    const endWorkerCheck = this.after ? undefined : this.workerChecks.begin(topic, id, "stream");
+    try {
+      for (;;) {
+        const page = await this.poll(ownTopicWait ? CHECK_EVERY_MS : LONG_POLL_MS);
+        if (page.items.length > 0 || page.end) return page;
+        if (ownTopicWait) {
+          const found = await transport.post("/queue/find", { topic, id }, { signal });
+          ownTopicWait.warnIfBlocked(found, transport.log);
+        }
+        await this.reportWaiter();
+      }
+    } finally {
+      endWorkerCheck?.();
+      ownTopicWait?.end();
+    }
+  }
+
+  private async poll(waitMs: number): Promise<Schemas["StreamPage"]> {
     const { job, after, signal } = this;
     if (now() < this.nextPollAt) await sleep(this.nextPollAt - now(), signal);
     this.throwIfClosed();
-    const request = { topic: job.topic, id: job.id, after, wait_ms: LONG_POLL_MS };
-    const endWorkerCheck = after ? undefined : this.workerChecks.begin(job.topic, job.id, "stream");
+    const request = { topic: job.topic, id: job.id, after, wait_ms: waitMs };
     try {
       // In the lane of the other long polls, many readers would delay the waits for locks.
       const page = await this.transport.post("/queue/read-stream", request, { signal, lane: "unlimited" });
@@ -70,8 +94,6 @@ export class StreamReader {
     } catch (error) {
       this.throwIfClosed();
       return explainOldNodes("Job.stream()", "0.14.0")(error);
-    } finally {
-      endWorkerCheck?.();
     }
   }
 
