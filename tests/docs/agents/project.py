@@ -78,6 +78,7 @@ class Refund(NamedTuple):
 class Project:
     def __init__(self, folder: Path, node_url: str, model: Model) -> None:
         self.prompt = folder / "prompt.txt"
+        self.assistant = folder / "assistant.py"
         self.ledger = folder / "ledger.jsonl"
         self._folder = folder
         self._processes: dict[str, subprocess.Popen[bytes]] = {}

@@ -225,10 +225,11 @@ def test_cancel_button_closes_the_request_to_the_model(page: Page, sp: SimpulFix
     response.finish()
 
 
-def test_endless_calls_of_an_unknown_tool_fail_the_job_after_ten_turns(
+def test_endless_tool_calls_fail_the_job_before_the_calls_of_the_tenth_turn(
     page: Page, sp: SimpulFixture, model: Model, project: Project
 ) -> None:
-    model.responses += [partial(stream, tool_calls=[tool_call("Charge", {"order": 7, "cents": 500})])] * 11
+    model.responses += [partial(stream, tool_calls=[tool_call("Charge", {"order": 7, "cents": 500})])] * 9
+    model.responses.append(reply(refunds=(7,)))
     job = ask_in_browser(page, sp)
     expect_end(page, "dead")
     assert job.status().reason == "too many turns"
@@ -256,6 +257,13 @@ def test_only_the_owner_reads_and_decides_and_only_while_the_job_waits(
     assert ada.patch(path, json=next_approval).json() is False
     assert "Checking." in ada.get(f"{path}/events").text
     assert (job.status().state, project.refunds()) == ("cancelled", [])
+
+
+def test_role_in_every_chunk_is_sent_back_once(ada: httpx2.Client, sp: SimpulFixture, model: Model) -> None:
+    model.responses += [partial(stream, tool_calls=[tool_call("Charge", {})], repeats_role=True), reply("Sorry.")]
+    _, job = ask_over_http(ada, sp)
+    job.result(DEADLINE_S)
+    assert [message["role"] for message in model.last_messages] == ["system", "user", "assistant", "tool"]
 
 
 def test_events_resume_after_the_last_event_id(ada: httpx2.Client, sp: SimpulFixture, model: Model) -> None:
@@ -367,3 +375,25 @@ def test_pydantic_ai_adapter_repeats_only_failed_and_interrupted_steps(
     assert [(refund.order, refund.cents) for refund in project.refunds()] == [(7, 700), (8, 800)]
     assert (len(model.requests), model.tool_results) == (7, ["refunded 7", "refunded 8"])
     assert "support__model.request 1" in job.status().steps, "a change of the model must rename no step"
+
+
+def test_deploy_that_adds_an_argument_to_the_tool_repeats_no_approval_or_refund(
+    ada: httpx2.Client, sp: SimpulFixture, model: Model, project: Project
+) -> None:
+    model.responses += [reply(refunds=(7, 8)), reply("Done.")]
+    _, job = ask_over_http(ada, sp)
+    next_approval = "1.2 Refund order=8 cents=500?"
+    job.signal(APPROVAL, True)
+    wait_until(lambda: job.status().steps.get(next_approval) == "waiting", "the second approval")
+    source, field = project.assistant.read_text(), "    cents: PositiveInt\n"
+    assert field in source
+    project.kill(WORKER)
+    project.assistant.write_text(source.replace(field, f"{field}    note: str | None = None\n"))
+    try:
+        project.start(WORKER)
+        job.signal(next_approval, True)
+        assert job.result(DEADLINE_S) == "Done."
+    finally:
+        project.kill(WORKER)
+        project.assistant.write_text(source)
+    assert [refund.order for refund in project.refunds()] == [7, 8]

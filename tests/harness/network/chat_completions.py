@@ -55,13 +55,16 @@ def stream(
     tokens: Iterable[str] = (),
     tool_calls: Iterable[dict[str, Any]] = (),
     finish_reason: str | None = "stop",
+    repeats_role: bool = False,
 ) -> bytes:
     """The response to `stream=True`. It sends each token at once, so a generator can pause between tokens.
 
-    `finish_reason` applies to a response without tool calls.
+    `finish_reason` applies to a response without tool calls. With `repeats_role`, every chunk has the role.
     """
 
     def send_delta(delta: dict[str, Any], finish_reason: str | None = None) -> None:
+        if repeats_role:
+            delta = {"role": "assistant"} | delta
         choices = [{"index": 0, "delta": delta, "finish_reason": finish_reason}]
         request.connection.sendall(
             _event(json.dumps(_ENVELOPE | {"object": "chat.completion.chunk", "choices": choices}))
