@@ -41,6 +41,10 @@ class Expected:
     def is_ambiguous(self) -> bool:
         return self.ambiguous_from < math.inf
 
+    def allows(self, stored: dict[str, int]) -> bool:
+        """Whether a job may have stored its steps at these hours. A tie explains no difference before it."""
+        return all(hour >= self.ambiguous_from for _, hour in stored.items() ^ self.steps.items())
+
 
 @dataclass
 class _Call:

@@ -106,8 +106,8 @@ class Trial:
                 break
         found, stored = self.find(), self.stored_steps()
         assert (found["state"], found["attempts"]) == ("done", 1), found
-        if not has_outages and not expected.is_ambiguous:
-            assert stored == expected.steps, f"stored {stored}, expected {expected.steps}"
+        if not has_outages:
+            assert expected.allows(stored), f"stored {stored}, expected {expected.steps}"
         self.check_order_of_outcomes()
         check_warnings(program, self.log.read_text()[logged_before:])
         return expected
