@@ -7,17 +7,26 @@ from tests.client.worker.program.shop import log_at_exit
 pytestmark = pytest.mark.slow
 
 PROGRAM = """
-import cProfile, pstats
+import sys
 
 sp = Simpul()
 shared = sp.topic(TOPIC, visibility=60)
 
 def define(numbers):
-    with cProfile.Profile() as profile:
-        for number in numbers:
-            sp.task(SOURCE, name=f"task{number}")(lambda: None)
-    return pstats.Stats(profile).total_calls
+    lines = 0
 
+    def count(frame, event, argument):
+        nonlocal lines
+        lines += event == "line"
+        return count
+
+    sys.settrace(count)
+    for number in numbers:
+        sp.task(SOURCE, name=f"task{number}")(lambda: None)
+    sys.settrace(None)
+    return lines
+
+define([-1])  # the first task imports modules
 note(define(range(500)))
 note(define(range(500, 1000)))
 """
@@ -30,7 +39,7 @@ SOURCES = {
 
 
 @pytest.mark.parametrize("source", SOURCES)
-def test_later_tasks_of_a_topic_take_no_more_calls_than_the_first(shop, source):
+def test_later_tasks_of_a_topic_execute_no_more_lines_than_the_first(shop, source):
     assert log_at_exit(shop.python(PROGRAM.replace("SOURCE", SOURCES[source]), "shop.py")) == ""
     first_half, second_half = map(int, shop.ledger())
     assert second_half <= first_half * 1.1

@@ -23,10 +23,14 @@ with mock.patch("random.FUNCTION", side_effect=[0.25, 0.75]):
 """
 
 SEEDED = """
-import random
+import contextlib, random, socket
+from simpul import NoAnswer
 
 random.seed(1)
 before = random.getstate()
+with socket.socket() as not_listening, contextlib.suppress(NoAnswer):
+    not_listening.bind(("127.0.0.1", 0))
+    Simpul(f"http://127.0.0.1:{not_listening.getsockname()[1]}", timeout=0.5).lock(TOPIC, wait=0).acquire()
 with Simpul([os.environ["SIMPUL_URL"]], timeout=60).lock(TOPIC):
     note(random.getstate() == before)
 """
@@ -39,7 +43,7 @@ def test_lock_takes_no_value_from_a_patched_function(shop, function):
     assert shop.ledger() == ["0.25", "0.75"]
 
 
-def test_client_and_lock_leave_a_seeded_sequence_unchanged(shop):
+def test_client_retries_and_lock_leave_a_seeded_sequence_unchanged(shop):
     """Since 0.14.0."""
     log_at_exit(shop.python(SEEDED, "shop.py"))
     assert shop.ledger() == ["True"]

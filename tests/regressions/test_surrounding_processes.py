@@ -135,12 +135,13 @@ def test_forced_exit_spares_the_compressor_behind_a_log_handler(shop: Shop, hand
 
 
 def test_forced_exit_kills_a_server_that_the_program_has_started_at_import(shop: Shop, release: Release | None) -> None:
-    """Jobs may have passed their work to it."""
+    """Jobs may have passed their work to it. Its input is the file of a log handler, but no pipe."""
     if release and not (release.tree / "client/simpul/worker/job_processes.py").exists():
         pytest.skip("this release kills nothing")
     server = """
-import subprocess
-subprocess.Popen(os.environ["SIDECAR"], shell=True)
+import logging, subprocess
+logging.getLogger("muted").addHandler(logging.FileHandler(os.devnull))
+subprocess.Popen(os.environ["SIDECAR"], shell=True, stdin=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
 while not (Path("pid").exists() and Path("pid").read_text()):
     time.sleep(0.01)
 """

@@ -1,5 +1,6 @@
 """Projects that inline the TypeScript client, or emit declarations that name its types."""
 
+import json
 import re
 import shutil
 from pathlib import Path
@@ -81,11 +82,12 @@ def test_vite_build_inlines_the_client(vite_project, node):
 
 
 @pytest.mark.parametrize("entry", ["index.mjs", "testing.mjs"])
-def test_build_for_bundlers_imports_no_commonjs_file_of_the_package(package, entry):
-    """Vite takes each file of an inlined package for an ES module."""
+def test_build_for_bundlers_imports_only_node_and_declared_dependencies(package, entry):
+    """Vite takes each file of an inlined package for an ES module, so none may be CommonJS."""
     imported = re.findall(r'^import .* from "(.*)";$', (package / "dist" / entry).read_text(), re.MULTILINE)
     assert imported
-    assert [name for name in imported if name.startswith(".")] == []
+    declared = json.loads((package / "package.json").read_text()).get("dependencies", {})
+    assert [name for name in imported if not name.startswith("node:") and name not in declared] == []
 
 
 def test_declarations_can_name_the_options_of_tasks(package, tmp_path):

@@ -299,7 +299,9 @@ test("instances that refer to each other are stored", async (t) => {
 test("beside an unknown class, toJSON and registered classes apply, and lost methods get a warning", async (t) => {
   class Secret {
     password = "hunter2";
-    toJSON = () => "***";
+    toJSON() {
+      return "***";
+    }
   }
   class Account {
     id = 1n;

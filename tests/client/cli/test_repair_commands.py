@@ -219,6 +219,15 @@ def test_suggested_redrive_leaves_the_letters_of_another_topic(
     assert "  simpul" not in queue("redrive", ours.name).stderr
 
 
+def test_suggested_redrive_leaves_the_letters_with_another_reason(sp: Simpul, node: NodeProcess, name) -> None:
+    ours, _, grave = share_grave(sp, node, name)
+    ours.publish(2)
+    ours.consume()[0].bury("declined")
+    wait_until(lambda: grave.status().ready == 3, "the letter has moved")
+    assert follow(queue("redrive", ours.name, "--reason", "declined")) == ["1\n"]
+    assert [message.data for message in ours.consume()] == [2]
+
+
 def test_suggested_redrive_says_whose_letters_it_reaches_if_it_cannot_name_ids(
     sp: Simpul, node: NodeProcess, name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -245,6 +254,14 @@ def test_redrive_by_reason_reports_letters_behind_their_key(sp: Simpul, node: No
     done = queue("redrive", "--reason", "broken", "--", grave.name)
     assert (done.stdout, "no dead letter" in done.stderr) == ("0\n", False)
     assert "1 dead letter(s) wait behind" in done.stderr
+
+
+@pytest.mark.parametrize("side", ["publish", "consume"])
+def test_resume_names_a_subscription_with_one_paused_side(sp: Simpul, name, side: str) -> None:
+    topic = sp.topic(name())
+    topic.subscribe("mail")
+    queue("pause", topic.name, "--subscription", "mail", "--only", side)
+    assert "still paused: 'mail'." in queue("resume", topic.name).stderr
 
 
 def test_resume_names_what_stays_paused_or_says_that_nothing_was(sp: Simpul, name) -> None:

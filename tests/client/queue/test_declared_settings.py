@@ -107,7 +107,12 @@ def test_changing_the_settings_of_an_existing_topic_is_logged(
 
 @pytest.mark.parametrize(
     ("setting", "declared", "default"),
-    [("key_concurrency", 3, 1), ("max_deliveries", 9, 5), ("overflow", "drop_oldest", "reject")],
+    [
+        ("key_concurrency", 3, 1),
+        ("max_deliveries", 9, 5),
+        ("overflow", "drop_oldest", "reject"),
+        ("visibility", 9.0, 60.0),
+    ],
 )
 def test_overriding_a_setting_that_an_operator_set_to_its_default_is_logged(
     sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture, *, setting: str, declared: object, default: object

@@ -88,6 +88,7 @@ test("a job that the cluster would refuse throws before the insert", async (t) =
     { id: 7 },
     { id: "a\nb" },
     { key: "é".repeat(257) },
+    { priority: -1 },
     { priority: 10 },
     { priority: "7" },
     { delayMs: -1 },

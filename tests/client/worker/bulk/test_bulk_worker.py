@@ -371,6 +371,7 @@ async def test_hook_sees_only_shared_headers_so_mixed_tenants_run_alone(rows, sp
         pytest.param({}, {"tenant": "b"}, 1, id="one without a tenant"),
         pytest.param({"tenant": "a", "batch": "1"}, {"tenant": "b", "batch": "1"}, 1, id="shared header of Simpul"),
         pytest.param({"tenant": "a", "request": "1"}, {"tenant": "a", "request": "2"}, 0, id="one tenant"),
+        pytest.param({"batch_owner": "a", "n": "1"}, {"batch_owner": "a"}, 0, id="begins like a header of Simpul"),
         pytest.param({"traceparent": "1", "scheduled-ms": "1"}, {"dead-id": "2"}, 0, id="headers of Simpul"),
     ],
 )

@@ -109,6 +109,8 @@ def render(number, seconds):
 @sp.topic(TOPIC + "-rows").bulk_worker(max=3, linger=float(os.environ["LINGER"]))
 def store(messages):
     note(f"rows {len(messages)}")
+    if messages[0].data == "slow":
+        time.sleep(1.1)  # beyond STUCK_S
 """
 
 
@@ -121,6 +123,21 @@ def test_short_list_gets_its_turn_beside_a_backlog_of_long_tasks(shop, linger):
     shop.sp.topic(shop.topic.name + "-rows").publish(1)
     wait_until(lambda: {"rows 1", "task 3"} & set(shop.ledger()), "the list or the last task", START_MOST_S)
     assert "rows 1" in shop.ledger()[:3]
+
+
+def test_list_still_lingers_after_a_long_call_of_its_own_worker(shop):
+    rows = shop.sp.topic(shop.topic.name + "-rows")
+    rows.publish_many(["slow", 2, 3, 4])
+    shop.start(SHARED_PROCESS, "--processes 1", LINGER="3000")
+
+    def has_fetched_the_rest():
+        status = rows.status()
+        return status.ready == 0 and status.inflight <= 1
+
+    wait_until(has_fetched_the_rest, "the end of the first call", START_MOST_S)
+    rows.publish_many([5, 6])
+    wait_until(lambda: len(shop.ledger()) > 1, "the second call")
+    assert shop.ledger() == ["rows 3", "rows 3"]
 
 
 def test_list_still_lingers_beside_short_tasks(shop):

@@ -46,3 +46,9 @@ def test_status_downloads_no_results_and_remembers_that_a_node_is_old(
         statuses = [job.status(), job.status()]
     assert [(status.steps, status.result) for status in statuses] == [({"write": "done"}, len(RESULT))] * 2
     assert has_results == ([None, True, True] if is_node_old else [False, False])
+
+
+def test_status_finds_a_job_in_a_subscription(sp: SimpulFixture) -> None:
+    subscription = sp.topic("reports").subscribe("archive")
+    job = sp.enqueue("reports", "report", ())
+    assert sp.job(subscription, job.id).status().state == "ready"

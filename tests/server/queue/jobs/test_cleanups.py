@@ -283,6 +283,16 @@ async def test_export_has_the_cleanup_of_a_job_that_is_cancelled_between_two_pag
     assert ("j" in ids, cleanup_id in ids, len(set(ids))) == (False, True, 102)
 
 
+async def test_export_does_not_repeat_a_cleanup_that_was_released_before_it(direct_node: DirectNode) -> None:
+    delivery = await start(direct_node)
+    cleanup_ids = await hold(direct_node, delivery, priority=7)
+    await bury(direct_node, delivery)
+    released_by_ms = (await find(direct_node))["now_ms"]
+    while (await find(direct_node))["now_ms"] <= released_by_ms:
+        pass  # an export that begins in the same millisecond may repeat them
+    assert sorted(message["id"] for message in await export(direct_node)) == sorted(["j", *cleanup_ids])
+
+
 async def test_job_that_expired_before_its_import_releases_its_cleanups(direct_node: DirectNode) -> None:
     await hold(direct_node, await start(direct_node), "ab")
     (job,) = await export(direct_node)
