@@ -102,9 +102,13 @@ local function slot_acquirer(message, old_job)
     if old_job.in_saga then
       JobRecord.create_returned(queue.messages, stored_id, old_job.keep_ms)
     end
+    local has_outlived_record = message.name ~= "" and message.journal ~= "" and not old_job.state
     if old_job.has_stream then
       Queue.mark_jobs(queue)
       JobRecord.mark_has_stream(queue.messages, stored_id, JobRecord.read(queue.messages, stored_id))
+    elseif old_job.lacks_output or (has_outlived_record and queue.config.keep_finished_ms) then
+      Queue.mark_jobs(queue)
+      JobRecord.mark_lacks_output(queue.messages, stored_id, JobRecord.read(queue.messages, stored_id))
     end
     local cleanup_of = Cleanup.restore_cleanup_marks(queue, stored_id, message.options.headers, message.journal)
     return Chain.acquire_slots(queue, stored_id, key, cleanup_of)

@@ -21,6 +21,7 @@ local JobRecord = require("queue.lib.storage.job_record")
 local JobStream = require("queue.lib.storage.job_stream")
 local Record = require("queue.lib.storage.record")
 
+local only_a_gap = 0 -- in place of the number of a batch
 local id, stream, number = ARGV.id, KEYS[FIRST.job_stream], tonumber(ARGV.number)
 local queue = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = Clock.now_ms() }
 local code = Receipt.look_up(queue, id, ARGV.delivery, ARGV.generation, Receipt.generation_of(ARGV.fence))
@@ -33,26 +34,34 @@ if keep_ms == 0 then
   return { OK, 0, 0 }
 end
 
+-- Decide what to store.
 local last = job.has_stream and JobStream.last(stream)
 local last_number = last and last.delivery == ARGV.delivery and last.number or 0
-local ends_with_gap = last and last.is_gap == "1" and last.batch == ""
+local ends_with_gap = last and last.is_gap and last.batch == ""
 local may_be_restarted = last and number == 1 and redis.call("HEXISTS", queue.messages, Record.journal_field .. id) == 0
 local reply = { OK, 1, may_be_restarted and 1 or 0 }
-if number == 0 and ends_with_gap or number > 0 and number <= last_number then
+local repeats_gap = number == only_a_gap and ends_with_gap
+local repeats_batch = number ~= only_a_gap and number <= last_number
+if repeats_gap or repeats_batch then
   return reply
 end
+local has_lost_stream = JobStream.may_have_emitted(job) and not last
+local has_lost_batch = number ~= last_number + 1
+local entry = {
+  delivery = ARGV.delivery,
+  number = math.max(number, last_number),
+  is_gap = (has_lost_stream or has_lost_batch) and not ends_with_gap,
+  has_more = ARGV.has_more == "1",
+  batch = ARGV.batch,
+}
 
-local has_expired = job.has_stream and not last
-local is_gap = (has_expired or number ~= last_number + 1) and not ends_with_gap
+-- Store it, and wake the readers.
 Memory.ignore_maxmemory(queue.messages)
 if not job.has_stream then
   redis.call("UNLINK", stream) -- that of an earlier job with this id
   JobRecord.mark_has_stream(queue.messages, id, job)
 end
-JobStream.append(stream, last, {
-  delivery = ARGV.delivery, number = math.max(number, last_number), is_gap = is_gap and 1 or 0,
-  has_more = ARGV.has_more == "1" and 1 or 0, batch = ARGV.batch,
-}, queue.now_ms)
+JobStream.append(stream, last, entry, queue.now_ms)
 redis.call("PEXPIRE", stream, keep_ms)
 redis.pcall("PUBLISH", ARGV.wake_channel .. ":jobs", "s" .. stream)
 return reply

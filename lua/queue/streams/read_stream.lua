@@ -5,7 +5,7 @@
 --   id: of the message
 --   first?: id of the first entry to return. If there is no such entry, the oldest is the first
 -- Replies:
---   OK ended:text is_kept has_stream is_full entries[id:text offset:digits is_gap:digits has_more:digits batch:bytes]: ended = the
+--   OK ended:text is_kept may_have_emitted is_full entries[id:text offset:digits is_gap has_more batch:bytes]: ended = the
 --     state of a job that has ended, else empty; is_full = 1 if further entries may follow; see queue/lib/storage/job_stream
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log e + b) with e entries, and b bytes in at most 100 of them, about 1 MiB at most
@@ -18,19 +18,12 @@ local job = JobRecord.read(KEYS.messages, id)
 if not job.has_stream and redis.call("HEXISTS", KEYS.messages, id) == 0 then
   return { MESSAGE_UNKNOWN }
 end
-local entries = {}
-if job.has_stream then
-  entries = ARGV.first ~= "" and redis.call("XRANGE", stream, ARGV.first, "+", "COUNT", page_max) or {}
-  if not entries[1] or entries[1][1] ~= ARGV.first then
-    entries = redis.call("XRANGE", stream, "-", "+", "COUNT", page_max)
-  end
-end
+local entries = job.has_stream and JobStream.page(stream, ARGV.first, page_max) or {}
 local ended = job.state or redis.call("ZSCORE", KEYS.dead, id) and "dead" or ""
 local is_kept = JobStream.keep_ms(KEYS.settings, job) > 0
-local reply = { OK, ended, is_kept and 1 or 0, job.has_stream and 1 or 0, #entries == page_max and 1 or 0 }
-for _, stored in ipairs(entries) do
-  local entry = JobStream.parse(stored)
-  for _, value in ipairs({ entry.id, entry.from, entry.is_gap, entry.has_more, entry.batch }) do
+local reply = { OK, ended, is_kept and 1 or 0, JobStream.may_have_emitted(job) and 1 or 0, #entries == page_max and 1 or 0 }
+for _, entry in ipairs(entries) do
+  for _, value in ipairs({ entry.id, entry.from, entry.is_gap and 1 or 0, entry.has_more and 1 or 0, entry.batch }) do
     reply[#reply + 1] = value
   end
 end

@@ -5,6 +5,7 @@
 --   is_cancelled          it was cancelled in flight, and has not ended yet
 --   is_journal_dropped    see queue.drop_journals
 --   has_stream            it has emitted (see queue.emit). Earlier scripts ignore this, and keep it
+--   lacks_output          it has run before it came here without a stream, so its stream begins with a gap
 --   group                 its group for `coalesce`
 --   batch, stem           the name of its batch, and what distinguishes that from earlier batches of the name
 --   is_counted            the batch knows of its end
@@ -112,6 +113,11 @@ end
 
 function JobRecord.mark_has_stream(messages, id, job)
   job.has_stream = true
+  save_job(messages, id, job)
+end
+
+function JobRecord.mark_lacks_output(messages, id, job)
+  job.lacks_output = true
   save_job(messages, id, job)
 end
 

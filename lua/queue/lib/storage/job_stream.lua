@@ -15,17 +15,31 @@ local JobStream = {}
 -- What an entry counts beside its batch.
 local entry_bytes = 32
 
-function JobStream.parse(entry)
+local function parse_stream_entry(entry)
   local _, from, _, delivery, _, number, _, is_gap, _, has_more, _, batch = unpack(entry[2])
   return {
-    id = entry[1], from = from, delivery = delivery, number = tonumber(number), is_gap = is_gap, has_more = has_more, batch = batch,
+    id = entry[1], from = from, delivery = delivery, number = tonumber(number),
+    is_gap = is_gap == "1", has_more = has_more == "1", batch = batch,
   }
 end
 
 -- nil if the stream has no entry.
 function JobStream.last(stream)
   local entry = redis.call("XREVRANGE", stream, "+", "-", "COUNT", 1)[1]
-  return entry and JobStream.parse(entry)
+  return entry and parse_stream_entry(entry)
+end
+
+-- Up to `count` entries, from the one with the id `first`. If there is no such entry, from the oldest.
+function JobStream.page(stream, first, count)
+  local stored = first ~= "" and redis.call("XRANGE", stream, first, "+", "COUNT", count) or {}
+  if not stored[1] or parse_stream_entry(stored[1]).id ~= first then
+    stored = redis.call("XRANGE", stream, "-", "+", "COUNT", count)
+  end
+  local entries = {}
+  for number, entry in ipairs(stored) do
+    entries[number] = parse_stream_entry(entry)
+  end
+  return entries
 end
 
 -- `last`: from JobStream.last. `entry`: the fields without `from`.
@@ -34,19 +48,28 @@ function JobStream.append(stream, last, entry, now_ms)
   local to = from + entry_bytes + #entry.batch
   redis.call(
     "XADD", stream, "MINID", math.max(to - Limits.stream_bytes_max, 0), string.format("%.0f-%.0f", to, now_ms),
-    "from", from, "delivery", entry.delivery, "number", entry.number, "is_gap", entry.is_gap, "has_more", entry.has_more,
-    "batch", entry.batch
+    "from", from, "delivery", entry.delivery, "number", entry.number,
+    "is_gap", entry.is_gap and 1 or 0, "has_more", entry.has_more and 1 or 0, "batch", entry.batch
   )
 end
 
 -- How long a stream lasts after its last entry; 0 if the job is not kept, and so has none. `job`: its job record.
 function JobStream.keep_ms(settings, job)
+  -- Until its parent releases it, a child has the longest keep_ms possible. Its stream does not last that long.
+  local is_held_child = job.batch and job.keep_ms == Limits.keep_finished_ms_max
   local keep_ms = job.keep_ms
-  -- A child has the longest time possible until its parent releases it.
-  if not keep_ms or job.batch and keep_ms == Limits.keep_finished_ms_max then
+  if is_held_child or not keep_ms then
     keep_ms = job.own_keep_ms or Queue.with_settings({}, redis.call("GET", settings)).config.keep_finished_ms or 0
   end
-  return (keep_ms > 0 or (job.keep_ms or 0) > 0) and math.max(keep_ms, Limits.stream_keep_ms_min) or 0
+  if keep_ms == 0 and not is_held_child then
+    return 0
+  end
+  return math.max(keep_ms, Limits.stream_keep_ms_min)
+end
+
+-- Whether a stream without entries means that items may be lost. `job`: its job record.
+function JobStream.may_have_emitted(job)
+  return job.has_stream or job.lacks_output
 end
 
 return JobStream

@@ -165,6 +165,9 @@ def _as_stored(prefix: str, message: ImportedMessage) -> dict[str, Any]:
     job: dict[str, Any] = {} if message.keep_finished_ms is None else {"keep_ms": message.keep_finished_ms}
     if awaited := open_children(message.journal):
         job["children"] = {f"\0{children.stem}{children.topic}": True for children in awaited.values()}
+    has_steps = isinstance(message.journal, ImportedJournal) and bool(message.journal.steps)
+    if has_steps or state == "finished":  # an export has no streams, and no run emits this output again
+        job["lacks_output"] = True
     result = None
     if state == "finished":
         job |= {"state": message.ended, "finished_ms": message.finished_ms}

@@ -120,9 +120,9 @@ def _checked(field: str, item: EmittedItem) -> Item:
     if item.step is not None:
         encode_name(f"{field}.step", item.step)
     if item.kind != "value" or item.value is UNSET:
-        return item.kind, item.step, NULL
+        return Item(item.kind, item.step, NULL)
     check_payload(f"{field}.value", item.value, STREAM_VALUE_BYTES_MAX)
-    return item.kind, item.step, item.value
+    return Item(item.kind, item.step, item.value)
 
 
 def _job_id(request: _OnDelivery) -> bytes:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from itertools import groupby
-from typing import Literal
+from typing import Literal, NamedTuple
 
 import msgspec
 
@@ -15,10 +15,23 @@ NULL = msgspec.Raw(b"null")
 
 ItemKind = Literal["value", "begin", "gap"]
 """What an item of a stream is: an emitted value, the beginning of a step's output, or a mark of lost items."""
-Item = tuple[ItemKind, str | None, msgspec.Raw]
-"""Kind, step and value."""
 
-_decode_batch = msgspec.json.Decoder(list[tuple[ItemKind, str | None, list[msgspec.Raw]]]).decode
+
+class Item(NamedTuple):
+    kind: ItemKind
+    step: str | None
+    value: msgspec.Raw
+
+
+class ItemGroup(msgspec.Struct, array_like=True):
+    """Adjacent items of one kind and one step. A batch is a JSON array of these, or empty if it has no items."""
+
+    kind: ItemKind
+    step: str | None
+    values: list[msgspec.Raw]
+
+
+_decode_groups = msgspec.json.Decoder(list[ItemGroup]).decode
 
 
 def stream_key(topic: Topic, job_id: bytes) -> bytes:
@@ -26,13 +39,19 @@ def stream_key(topic: Topic, job_id: bytes) -> bytes:
 
 
 def encode_batch(items: Iterable[Item]) -> bytes:
-    """Adjacent items share their kind and their step. A batch without items is empty."""
-    runs = [(kind, step, [value for _, _, value in run]) for (kind, step), run in groupby(items, lambda item: item[:2])]
-    return msgspec.json.encode(runs) if runs else b""
+    groups = [
+        ItemGroup(kind, step, [item.value for item in adjacent])
+        for (kind, step), adjacent in groupby(items, lambda item: (item.kind, item.step))
+    ]
+    return msgspec.json.encode(groups) if groups else b""
+
+
+def groups_in(batch: bytes) -> list[ItemGroup]:
+    return _decode_groups(batch) if batch else []
 
 
 def decode_batch(batch: bytes) -> list[Item]:
-    return [(kind, step, value) for kind, step, values in _decode_batch(batch) for value in values] if batch else []
+    return [Item(group.kind, group.step, value) for group in groups_in(batch) for value in group.values]
 
 
 async def read_entries(topics: Topics, topic: Topic, job_id: bytes, first: str) -> Reply:

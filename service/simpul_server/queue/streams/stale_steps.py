@@ -2,7 +2,7 @@
 
 from collections.abc import Container
 
-from simpul_server.queue.streams.entries import decode_batch, read_entries
+from simpul_server.queue.streams.entries import groups_in, read_entries
 from simpul_server.queue.topics import Topic, Topics
 
 _PAGES_MAX = 400
@@ -18,11 +18,11 @@ async def stale_steps(topics: Topics, topic: Topic, job_id: bytes, done: Contain
         if not reply.is_ok:
             break
         for entry in reply.entries:
-            for kind, step, _value in decode_batch(entry.batch):
-                if kind == "value":
-                    with_values[step] = None
-                elif kind == "begin":
-                    with_values.pop(step, None)
+            for group in groups_in(entry.batch):
+                if group.kind == "value":
+                    with_values[group.step] = None
+                elif group.kind == "begin":
+                    with_values.pop(group.step, None)
         if not reply.is_full:
             break
         first = reply.entries[-1].id

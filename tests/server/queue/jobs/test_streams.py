@@ -9,7 +9,7 @@ from simpul_server.limits import STREAM_BYTES_MAX, STREAM_VALUE_BYTES_MAX
 from simpul_server.queue.streams.entries import stream_key
 from simpul_server.store.connection.memory_limit import MemoryLimit
 from tests.harness.clients.stream_text import GAP, Item, begin, items_in, value
-from tests.harness.in_process.direct_jobs import HOUR_MS, Delivery, bury, deliver, send_dead, signal, start
+from tests.harness.in_process.direct_jobs import HOUR_MS, Delivery, bury, deliver, export, send_dead, signal, start
 from tests.harness.in_process.direct_node import DirectNode
 
 
@@ -263,3 +263,45 @@ async def test_new_job_with_the_same_id_has_its_own_stream(direct_node: DirectNo
     direct_node.scripts.before["queue.drop_streams"] = publish_again
     await direct_node.ask("/queue/delete", topic="t", force=True)
     assert await read_all(direct_node) == [value(None, "new")]
+
+
+async def test_cursor_beyond_the_items_of_its_entry_is_unknown(direct_node: DirectNode, delivery: Delivery) -> None:
+    for number in (1, 2):
+        await emit(direct_node, delivery, number, value(None, number))
+    after = (await read(direct_node))["items"][-1]["id"] + "9"
+    assert await read_all(direct_node, after) == [GAP, value(None, 1), value(None, 2)]
+
+
+@pytest.mark.parametrize("progress", ["none", "step", "done"])
+async def test_imported_job_that_has_run_begins_with_a_gap(
+    direct_node: DirectNode, delivery: Delivery, progress: str
+) -> None:
+    await emit(direct_node, delivery, 1, value("a", 1))
+    if progress == "step":
+        await direct_node.ask("/queue/step", **delivery, name="a", result=1)
+    elif progress == "done":
+        await direct_node.ask("/queue/ack", **delivery)
+    await direct_node.ask("/queue/import", topic="copy", messages=await export(direct_node))
+    gaps = [] if progress == "none" else [GAP]  # without a step, the next run emits everything again
+    assert await read_all(direct_node, topic="copy") == gaps
+    if progress != "done":
+        resumed = await deliver(direct_node, "copy")
+        assert "has_stream" not in await direct_node.ask("/queue/steps", **resumed)
+        await emit(direct_node, resumed, 1, value("b", 2))
+        assert await read_all(direct_node, topic="copy") == [*gaps, value("b", 2)]
+
+
+async def test_job_that_returns_from_a_dead_letter_topic_after_its_keep_begins_with_a_gap(
+    direct_node: DirectNode, delivery: Delivery
+) -> None:
+    await direct_node.ask("/queue/settings", topic="t", dead_letter_topic="grave", keep_finished_ms=60_000)
+    await emit(direct_node, delivery, 1, value("a", 1))
+    await direct_node.ask("/queue/step", **delivery, name="a", result=1)
+    for is_kept in (False, True):
+        await bury(direct_node, delivery)
+        await send_dead(direct_node)
+        if not is_kept:
+            await direct_node.ask("/queue/purge", topic="t", state="finished")
+        await direct_node.ask("/queue/redrive", topic="grave")
+        assert await read_all(direct_node) == [GAP]
+        delivery = await deliver(direct_node)
