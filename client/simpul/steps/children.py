@@ -61,15 +61,18 @@ class ChildCalls:
         ChildCalls.count += 1
 
     def run(self, step: Activity) -> Flow[list[Any]]:
-        if (stored := (yield from self._steps.begin(step, self._check_keys))) is not None:
+        stored = yield from self._steps.begin(step, self._check_keys)
+        if stored is not None:
             return self._replay(step, stored)
         with self._steps.running(step):
             if step.name in self._steps.journal.still_waiting:
                 yield from self._steps.open_calls.await_children(step, None)
             else:
                 yield from self._await_earlier_events(step)
-            while is_open((progress := (yield from self._advance(step))).step):
+            progress = yield from self._advance(step)
+            while is_open(progress.step):
                 yield from self._steps.open_calls.await_children(step, progress.check_in_ms)
+                progress = yield from self._advance(step)
         self._steps.backlog.on_outcome(progress.step)
         self._steps.journal_size.on_stored(progress.step)
         return (yield from self._steps.conclude(step, lambda: self._outcomes(progress.step)))
@@ -137,7 +140,9 @@ class ChildCalls:
             if progress.refused:
                 self._attempt.warn_once(
                     "enqueues the rest of its children %r later, because %s takes no more now: %s.",
-                    *(step.name, request.children_topic, progress.refused),
+                    step.name,
+                    request.children_topic,
+                    progress.refused,
                 )
             if blocked := progress.blocked:
                 _log.warning(

@@ -146,7 +146,9 @@ class DeliveryState:
         if self._refused_step is not None and is_lack_of_memory(error):
             _log.warning(
                 "%s runs its step %r again in %g s, without using an attempt, because Redis is nearly full",
-                *(self._attempt, self._refused_step, MEMORY_RETRY_S),
+                self._attempt,
+                self._refused_step,
+                MEMORY_RETRY_S,
             )
             raise Retry(MEMORY_RETRY_S, count_attempt=False) from error
 

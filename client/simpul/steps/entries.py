@@ -86,7 +86,8 @@ def result_of(
         advice = f" ({sdk_results.MISMATCH_ADVICE})" if has_sdk_model(kind) else ""
         problem = f"stored result of step {step.name} does not fit its function's return type{advice}"
         raise Reject(f"{problem}: {error}") from None
-    if returned is not msgspec.UNSET and not (type(returned) is kind and kind in _PLAIN_TYPES):
+    is_plain = type(returned) is kind and kind in _PLAIN_TYPES
+    if returned is not msgspec.UNSET and not is_plain:
         _warn_once_of_change(function, returned, value, raw, kind)
     return value
 

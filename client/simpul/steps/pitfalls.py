@@ -148,7 +148,10 @@ class Pitfalls:
                     "ran its step %r while it handled an error of its step %r. That error is not stored, so the next "
                     "run may complete %r although %r stays done. Use job.retrying(...).step(), which stores the last "
                     "failure.",
-                    *(handler, failed, failed, handler),
+                    handler,
+                    failed,
+                    failed,
+                    handler,
                 )
         self._errors.clear()
         self._replaying_task = None
@@ -156,7 +159,11 @@ class Pitfalls:
     def _step_of(self, error: BaseException) -> str | None:
         """The step of the outermost error that has one. Of nested steps, the innermost has failed first."""
         errors = self._errors.copy()
-        return next((name for linked in error_chain(error) for name in errors if errors[name] is linked), None)
+        for linked in error_chain(error):
+            for name, raised in errors.items():
+                if raised is linked:
+                    return name
+        return None
 
     def _steps_behind(self, error: BaseException | None) -> list[str]:
         chain = set(map(id, error_chain(error)))

@@ -136,7 +136,8 @@ class TimedStepCall(NamedTuple):
 
 
 def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_call: StepCall) -> Flow[Any]:
-    if (stored := (yield from steps.begin(step))) is not None:
+    stored = yield from steps.begin(step)
+    if stored is not None:
         return steps.replay(step, stored, step_call.function)
     effect: StepCall | TimedStepCall = step_call
     if policy.timeout is not None:
@@ -161,15 +162,10 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
             if _concerns_the_job(steps.run, error):
                 raise error
             attempt = 1 if stored is None else (stored.failed_attempts or 0) + 1
-            delay_s = _backoff_after_failure(steps.run, step, policy.delay_after(attempt, error))
+            delay_s = _backoff_s(steps.run, policy, attempt, error)
             request = _failure_request(steps, step, attempt, error, delay_s)
-            _log.warning(
-                "%s: step %r failed on attempt %d of %d: %s: %s",
-                *(steps.run.attempt, step.name, attempt, policy.attempts, request.type, request.error),
-                exc_info=error,
-            )
-            problem = f"failure of step {step.name} cannot be stored"
-            stored = yield from steps.journal.update(step, request, problem, _decode_step, lambda entry: entry)
+            _log_failure(steps.run, policy, request, error)
+            stored = yield from _store_failure(steps, step, request)
             if delay_s is None or not is_open(stored):
                 break
             free_locals(error)
@@ -181,12 +177,31 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
     return (yield from steps.conclude(step, lambda: _outcome_after(error, stored, step_call)))
 
 
-def _backoff_after_failure(run: Run, step: Activity, delay_s: float | None) -> float | None:
-    """Without a delay the failure is final, and the step's output is void."""
-    if delay_s is None:
-        run.void_output(step)
-        return None
-    return run.attempt.step_backoff_s(delay_s)
+def _backoff_s(run: Run, policy: RetryPolicy, attempt: int, error: Exception) -> float | None:
+    """None if the failure is final."""
+    delay_s = policy.delay_after(attempt, error)
+    return None if delay_s is None else run.attempt.step_backoff_s(delay_s)
+
+
+def _log_failure(run: Run, policy: RetryPolicy, request: FailStepRequest, error: Exception) -> None:
+    _log.warning(
+        "%s: step %r failed on attempt %d of %d: %s: %s",
+        run.attempt,
+        request.name,
+        request.attempt,
+        policy.attempts,
+        request.type,
+        request.error,
+        exc_info=error,
+    )
+
+
+def _store_failure(steps: Steps, step: Activity, request: FailStepRequest) -> Flow[Step]:
+    """A final failure also voids the step's output."""
+    if request.retry_in_ms is None:
+        steps.run.void_output(step)
+    problem = f"failure of step {step.name} cannot be stored"
+    return (yield from steps.journal.update(step, request, problem, _decode_step, lambda entry: entry))
 
 
 def _outcome_after(error: Exception, stored: Step, step_call: StepCall) -> Any:

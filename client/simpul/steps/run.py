@@ -248,7 +248,9 @@ class Run:
         _log.warning(
             "%s has waited %.0f s for its steps %s, and continues without them. Their results may not be stored, so "
             "they may run again",
-            *(self.attempt, waited_s, ", ".join(repr(step.name) for step in steps)),
+            self.attempt,
+            waited_s,
+            ", ".join(repr(step.name) for step in steps),
         )
 
     # -- the end

@@ -148,7 +148,8 @@ class RunningJob:
         the name, and Reject if the result cannot be stored.
         """
         step = self._start(name, "step")
-        if (stored := run_flow(self._run.client, self._steps.begin(step))) is None:
+        stored = run_flow(self._run.client, self._steps.begin(step))
+        if stored is None:
             with self._steps.running(step), StepOutput(self._run, step.name):
                 result = finished(function, function(*args, **kwargs))
             return cast(Result, run_flow(self._run.client, self._steps.store(step, function, result)))
@@ -244,7 +245,8 @@ class RunningJob:
         """`step` for async code."""
         step = await self._start_async(name, "step")
         try:
-            if (stored := await run_flow_async(self._run.client, self._steps.begin(step))) is None:
+            stored = await run_flow_async(self._run.client, self._steps.begin(step))
+            if stored is None:
                 with self._steps.running(step), StepOutput(self._run, step.name):
                     called: Any = function(*args, **kwargs)
                     result = await called if inspect.isawaitable(called) else called

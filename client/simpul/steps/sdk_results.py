@@ -40,7 +40,9 @@ def constructed(raw: bytes | msgspec.Raw, kind: Any, returned: Any) -> Any:
     else in place of an SDK model, such as a dict.
     """
     copy = decode_or_construct(raw, kind)
-    for difference in differences(returned, copy, "the result") if returned is not msgspec.UNSET else ():
+    if returned is msgspec.UNSET:  # a replay
+        return copy
+    for difference in differences(returned, copy, "the result"):
         declared = type(difference.arrived)
         if is_sdk_model(declared) and not isinstance(difference.given, declared):
             raise ValueError(difference.text)

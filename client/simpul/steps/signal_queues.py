@@ -98,7 +98,9 @@ class SignalQueues:
                 _log.warning(
                     "%s has returned without receiving %d of its signals %r. They are lost. Receive until the sender's "
                     "last signal, or until a timeout.",
-                    *(attempt, unread, name),
+                    attempt,
+                    unread,
+                    name,
                 )
 
     def _is_unread(self, signal: str) -> bool:

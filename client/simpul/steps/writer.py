@@ -35,7 +35,7 @@ _BATCH_MAX = 101
 _RETURN_REFERENCE = "Store it elsewhere, and return a reference"
 _RETURN_PLAIN_DATA = "Let the step return plain data, such as a dict of the fields that the job needs"
 _SINCE_0_7_0 = {FailStepRequest.path: "retrying", ChildrenRequest.path: "children", OnFailureRequest.path: "on_failure"}
-_TIMED_PATHS = (StepRequest.path, FailStepRequest.path)
+_STEP_OUTCOME_PATHS = (StepRequest.path, FailStepRequest.path)
 
 
 class _Write(NamedTuple):
@@ -171,7 +171,7 @@ class StepWriter:
                 if not _refuses_run_times(error):
                     raise
                 self._nodes_store_run_times = False
-        if request.path in _TIMED_PATHS:
+        if request.path in _STEP_OUTCOME_PATHS:
             request = _without_run_times(request)
         return (yield from self._post_with_mark(request, step))
 
@@ -191,7 +191,7 @@ class StepWriter:
     def _post_after_flush(self, request: Call) -> Flow[bytes]:
         """A stored step emits nothing again. So if its items may be lost, the same request stores a gap."""
         is_flushed = yield from self._run.flush_stream()
-        if not is_flushed and request.path in _TIMED_PATHS and self._nodes_store_gaps:
+        if not is_flushed and request.path in _STEP_OUTCOME_PATHS and self._nodes_store_gaps:
             try:
                 return (yield _with_flag(request, b"stream_gap")).body
             except FieldUnknown as error:
