@@ -208,7 +208,8 @@ def _export_queue(
                 summary.in_batches += bool(message.in_batch)
                 summary.after_batches += bool(message.follows_batch)
             summary.messages += len(page.messages)
-            summary.streams += page.streams or 0
+            if page.streams:  # otherwise `vars(summary)` has only the fields
+                summary.streams += page.streams
             cursor = page.cursor
             if progress:
                 progress(summary.messages)

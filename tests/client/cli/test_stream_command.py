@@ -3,6 +3,7 @@
 import io
 import json
 from collections.abc import Callable
+from dataclasses import asdict
 
 import pytest
 from click.testing import CliRunner
@@ -69,3 +70,10 @@ def test_export_counts_the_streams_that_it_leaves_out(
     summary = topic.export_to(io.BytesIO())
     assert (summary.messages, summary.streams) == (2, 1)
     assert "leaves out the streams of 1 job(s)" in caplog.text
+
+
+def test_summary_of_an_export_without_streams_has_only_its_fields(sp: Simpul, name: Callable[[], str]) -> None:
+    topic = sp.topic(name())
+    topic.publish(1)
+    summary = topic.export_to(io.BytesIO())
+    assert vars(summary) == asdict(summary)
