@@ -207,6 +207,17 @@ def test_job_without_keep_finishes_with_one_warning(sp: SimpulFixture, caplog: p
     assert "needs `keep`" in warning
 
 
+def test_job_whose_sender_cannot_start_finishes_with_a_gap(sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch) -> None:
+    def refuse(*_: object) -> None:
+        raise RuntimeError("can't start new thread")
+
+    monkeypatch.setattr("simpul.steps.streams.sender.start_thread", refuse)
+    job = sp.task("t", keep=60, name="talk")(lambda: current_job().step("s", say, "a")).enqueue()
+    sp.drain()
+    assert (job.status().state, job.status().attempts) == ("done", 1)
+    assert items_of(job) == [GAP]
+
+
 def test_child_has_its_own_stream(sp: SimpulFixture) -> None:
     @sp.task("children", keep=60)
     def child() -> str:

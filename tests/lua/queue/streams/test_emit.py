@@ -28,3 +28,14 @@ def test_expired_receipt_stores_nothing(run: Runner) -> None:
     run.redis.zadd(run.key("inflight", "topic"), {"j": 1})
     assert emit(run, delivery, 1).code == "receipt_expired"
     assert not run.redis.exists(run.key("job_stream", "topic"))
+
+
+def test_load_of_a_journal_needs_no_command_to_learn_of_the_stream(run: Runner) -> None:
+    def count_hash_reads() -> int:
+        stats = run.redis.info("commandstats")
+        return sum(stats.get(f"cmdstat_{command}", {}).get("calls", 0) for command in ("hget", "hmget", "hexists"))
+
+    delivery = begin_job(run)
+    before = count_hash_reads()
+    run.call("queue.steps", "topic", **delivery)
+    assert count_hash_reads() - before == 2  # the receipt and the journal

@@ -169,6 +169,15 @@ async def test_stream_expires_after_keep_but_at_least_an_hour(
     assert direct_node.link.ask("PTTL", key_of(direct_node, job_id)) == pytest.approx(expected_ms, rel=0.1)
 
 
+async def test_child_without_keep_has_a_stream_while_its_parent_holds_it(
+    direct_node: DirectNode, delivery: Delivery
+) -> None:
+    await direct_node.ask("/queue/children", **delivery, name="c", count=1, children_topic="t", messages=[{"data": 1}])
+    child = await deliver(direct_node)
+    await emit(direct_node, child, 1, value(None, 1))
+    assert await read_all(direct_node, id=child["receipt"].split(".", 3)[-1]) == [value(None, 1)]
+
+
 async def test_job_without_keep_has_no_stream(direct_node: DirectNode) -> None:
     assert (await direct_node.refusal("/queue/read-stream", topic="t", id="j")).code == "message_unknown"
     delivery = await start(direct_node)
