@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from contextlib import suppress
 from contextvars import ContextVar
-from typing import TYPE_CHECKING
+from typing import Protocol
 
-if TYPE_CHECKING:
-    from simpul.steps.run import Run
+from simpul.steps.streams.emitter import Emitter
+
+
+class _Run(Protocol):
+    emitter: Emitter | None
 
 
 class StepOutput:
@@ -19,7 +22,7 @@ class StepOutput:
     has_begun = False
     """Whether its `begin` was emitted."""
 
-    def __init__(self, run: Run, step: str) -> None:
+    def __init__(self, run: _Run, step: str) -> None:
         self.run = run
         self.step = step
 
