@@ -152,22 +152,25 @@ local function read_row(member, score)
   return row, #record + #(result or "") + #(progress or "") + #(traceback or "") + #journal + #wind_down
 end
 
--- Returns the `rows` of a page, how many of the members it has `examined`, and `has_more` if another page follows.
-local function read_page(members, places)
-  local rows, bytes = {}, 0
+-- Appends the rows of a page to `reply`. Returns how many of the members it has examined, and whether another page follows.
+local function append_page(reply, members, places)
+  local length, bytes = #reply, 0
   for number, member in ipairs(members) do
     local is_full = bytes > bytes_max
     local is_past_part = part == "finished" and tonumber(places[number]) >= Scores.cancelling_band
     if is_full or is_past_part then
-      return { rows = rows, examined = number - 1, has_more = is_full }
+      return number - 1, is_full
     end
     local row, row_bytes = read_row(member, places[number])
     if row then
-      rows[#rows + 1] = row
+      for at = 1, #row do
+        reply[length + at] = row[at]
+      end
+      length = length + #row
       bytes = bytes + row_bytes
     end
   end
-  return { rows = rows, examined = #members, has_more = #members == page_max }
+  return #members, #members == page_max
 end
 
 local members, places
@@ -180,14 +183,10 @@ else
   end
   members, places = range_of_list(start)
 end
-local now_ms = Clock.now_ms()
-local page = read_page(members, places)
-local reply = { OK, page.has_more and 1 or 0, members[page.examined] or last, places[page.examined] or place, now_ms }
-local length = #reply
-for _, row in ipairs(page.rows) do
-  for at = 1, #row do
-    reply[length + at] = row[at]
-  end
-  length = length + #row
-end
+local more_at, member_at, place_at = 2, 3, 4 -- in the reply; they are known only after the page
+local reply = { OK, 0, "", "", Clock.now_ms() }
+local examined, has_more = append_page(reply, members, places)
+reply[more_at] = has_more and 1 or 0
+reply[member_at] = members[examined] or last
+reply[place_at] = places[examined] or place
 return reply

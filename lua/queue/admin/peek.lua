@@ -154,13 +154,14 @@ for number, id in ipairs(ids) do
     local shows_journal = state == "delayed" and ARGV.with_journals == "1"
     local journal = shows_journal and Journal.read(KEYS.messages, id) or ""
     bytes = bytes + #record + ReadBudget.journal_read_factor * #journal
-    values[#values + 1] = id
-    values[#values + 1] = at_ms and string.format("%.0f", math.ceil(at_ms)) or ""
-    values[#values + 1] = delivered or ""
-    values[#values + 1] = record
-    values[#values + 1] = Record.without_claim(reason)
-    values[#values + 1] = traceback or ""
-    values[#values + 1] = job or ""
+    local length = #values
+    values[length + 1] = id
+    values[length + 2] = at_ms and string.format("%.0f", math.ceil(at_ms)) or ""
+    values[length + 3] = delivered or ""
+    values[length + 4] = record
+    values[length + 5] = Record.without_claim(reason)
+    values[length + 6] = traceback or ""
+    values[length + 7] = job or ""
     states[#states + 1], journals[#journals + 1] = state, journal
   end
 end

@@ -45,7 +45,7 @@ local function count_messages()
   return total
 end
 
--- One step of HSCAN: the `ids` that sort after `after`, their `records` by id, the `bytes` that were read, and the `next_cursor`.
+-- One step of HSCAN. Returns the next cursor, the ids that sort after `after`, their records by id, and the bytes that were read.
 local function scan_step(cursor, after)
   local next_cursor, fields = unpack(redis.call("HSCAN", KEYS.messages, cursor, "COUNT", fields_per_step))
   local ids, records, bytes = {}, {}, 0
@@ -57,7 +57,7 @@ local function scan_step(cursor, after)
       records[field] = value
     end
   end
-  return { ids = ids, records = records, bytes = bytes, next_cursor = next_cursor }
+  return next_cursor, ids, records, bytes
 end
 
 -- The searchable fields of a message, and the `bytes` that were read besides its record.
@@ -84,24 +84,24 @@ end
 local function read_page(cursor, after)
   local messages, bytes = {}, 0
   for _ = 1, steps_max do
-    local step = scan_step(cursor, after)
-    bytes = bytes + step.bytes
+    local next_cursor, ids, records, step_bytes = scan_step(cursor, after)
+    bytes = bytes + step_bytes
     -- One step returns all of a small hash, whose shared payloads may be large. Only such a step is split between pages, because
     -- any other could cover more fields when it is repeated.
-    local is_whole_hash = cursor == "0" and step.next_cursor == "0"
+    local is_whole_hash = cursor == "0" and next_cursor == "0"
     local can_split = is_whole_hash and KEYS.shared
     if can_split then
-      table.sort(step.ids)
+      table.sort(ids)
     end
-    for _, id in ipairs(step.ids) do
-      local message = read_message(id, step.records[id])
+    for _, id in ipairs(ids) do
+      local message = read_message(id, records[id])
       messages[#messages + 1] = message
       bytes = bytes + message.bytes
       if can_split and bytes > bytes_max then
         return messages, cursor, id
       end
     end
-    cursor, after = step.next_cursor, ""
+    cursor, after = next_cursor, ""
     if cursor == "0" or #messages >= messages_max or bytes > bytes_max then
       break
     end
@@ -113,10 +113,11 @@ local total = count_messages()
 local messages, next_cursor, next_after = read_page(ARGV.cursor, ARGV.after)
 local reply = { OK, next_cursor, next_after, total }
 for _, message in ipairs(messages) do
-  reply[#reply + 1] = message.id
-  reply[#reply + 1] = message.record
-  reply[#reply + 1] = message.error
-  reply[#reply + 1] = message.reason
-  reply[#reply + 1] = message.retries
+  local length = #reply
+  reply[length + 1] = message.id
+  reply[length + 2] = message.record
+  reply[length + 3] = message.error
+  reply[length + 4] = message.reason
+  reply[length + 5] = message.retries
 end
 return reply

@@ -116,13 +116,14 @@ Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, ClaimOutc
 -- Build the reply.
 local reply = { OK, claimed_until, #outcome.ids, outcome.more, tonumber(outcome.unexamined) or 0 }
 for _, letter in ipairs(letters) do
-  reply[#reply + 1] = letter.id
-  reply[#reply + 1] = letter.delivered or ""
-  reply[#reply + 1] = letter.record
-  reply[#reply + 1] = letter.reason
-  reply[#reply + 1] = redis.call("HGET", messages, Record.traceback_field .. letter.id) or ""
-  reply[#reply + 1] = letter.journal or ""
-  reply[#reply + 1] = letter.unresumable or ""
-  reply[#reply + 1] = letter.child_topics or ""
+  local length = #reply
+  reply[length + 1] = letter.id
+  reply[length + 2] = letter.delivered or ""
+  reply[length + 3] = letter.record
+  reply[length + 4] = letter.reason
+  reply[length + 5] = redis.call("HGET", messages, Record.traceback_field .. letter.id) or ""
+  reply[length + 6] = letter.journal or ""
+  reply[length + 7] = letter.unresumable or ""
+  reply[length + 8] = letter.child_topics or ""
 end
 return reply
