@@ -153,8 +153,8 @@ function ChangeHold.remove(lock, owner, own)
   end
 end
 
--- Releases a re-entrant hold once if it was taken more than once. Returns how often its owner still holds it. `fingerprint`: of
--- the owner's request; nil if an entry is withdrawn of which the owner knows nothing.
+-- Decrements the count of a re-entrant hold, and returns the new count. Does nothing and returns nil unless the count exceeds 1.
+-- `fingerprint`: of the owner's release request; nil if an acquisition is withdrawn whose response the owner never received.
 function ChangeHold.release_once(lock, owner, own, fingerprint)
   local holds = own.details and own.details.holds or 0
   if holds > 1 then

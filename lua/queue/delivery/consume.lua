@@ -47,6 +47,7 @@ if due_score and due_score ~= "inf" then
   local now_ms, us = Clock.now_digits()
   local ends_at = now_ms + ARGV.visibility_ms
   -- `due` needs no update if the next due time of the topic is in the future, and not after the end of this delivery.
+  -- The score is a string, which a subtraction converts without a call of tonumber.
   local may_take = due_score - now_ms > 0 and due_score - ends_at <= 0
   if may_take and has_empty_settings then
     may_take = WaitingConsumers.may_take_head(KEYS.waiting_consumers, KEYS.urgent, KEYS.removed, consumer_id, now_ms)

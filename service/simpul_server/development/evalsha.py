@@ -63,7 +63,7 @@ class Standing(NamedTuple):
 _PLACE_FIELD = {"lock": "resource", "fence": "resource", "queue": "topic", "cache": "key", "atomic": "operations"}
 _RECEIPT_PARTS = ReceiptParts._fields
 _JSON_ARGS = ("data", "value")
-_OURS = frozenset(
+_AUTOMATIC_ARGS = frozenset(
     (
         *("fence", "fingerprint", "fingerprints", "keep_ms", "channel", "wake_channel"),
         *("floor", "highest_token", "latest_ms", "operation", "payload"),
@@ -142,12 +142,12 @@ def invocation(
     if group is not None:
         args = _args(script, given, known, 0) + tuple(map(_bytes, group.args))
         return Invocation(script, (*_keys(script, places[:1], [])[:-1], *group.keys), args, partition)
-    of_jobs = [
+    job_places = [
         place._replace(name=b"%b\0%b" % (place.name, _bytes(id_))) for place in places for id_ in given.get("id", ())
     ]
-    return Invocation(
-        script, _keys(script, places, of_jobs), _args(script, given, known, _items(script, given, places)), partition
-    )
+    call_keys = _keys(script, places, job_places)
+    args = _args(script, given, known, _item_count(script, given, places))
+    return Invocation(script, call_keys, args, partition)
 
 
 def _group(script: LuaScript, keys: Keys, given: Mapping[str, list[str]]) -> Plan:
@@ -180,7 +180,7 @@ def usage(script: LuaScript) -> str:
     """The fields that a script accepts, from its header. Optional ones are in brackets."""
     place = _place_field(script)
     lines = [f"  {place}={'0-' + str(PARTITIONS - 1) if place == 'partition' else '…'}"]
-    for argument in _asked(script):
+    for argument in _user_args(script):
         default = _default(argument)
         shown = f"{argument.name}=…" if default is None else f"[{argument.name}={default}]"
         lines.append(f"  {shown:<28} {argument.about}")
@@ -271,7 +271,7 @@ def _places(script: LuaScript, keys: Keys, given: Mapping[str, list[str]]) -> li
     return places
 
 
-def _keys(script: LuaScript, places: list[Place], of_jobs: list[Place]) -> tuple[bytes, ...]:
+def _keys(script: LuaScript, places: list[Place], job_places: list[Place]) -> tuple[bytes, ...]:
     def key(word: str, place: Place) -> bytes:
         form = key_form(word)
         if form is None:
@@ -283,7 +283,7 @@ def _keys(script: LuaScript, places: list[Place], of_jobs: list[Place]) -> tuple
     built = [key(arg.name, places[0]) for arg in script.keys if not arg.repeats and arg.name != left_out]
     repeated = [arg.name for arg in script.keys if arg.repeats]
     if repeated == ["job_stream"]:
-        item_places = of_jobs
+        item_places = job_places
     elif repeated and repeated[0].startswith(OF_OTHERS):
         item_places = places[1:]
     else:
@@ -315,7 +315,7 @@ def _has_several_places(script: LuaScript) -> bool:
     return script.keys[-1].repeats and script.keys[-1].name != "outcome"
 
 
-def _items(script: LuaScript, given: Mapping[str, list[str]], places: list[Place]) -> int:
+def _item_count(script: LuaScript, given: Mapping[str, list[str]], places: list[Place]) -> int:
     """How often the repeated arguments are sent: once for each place, if places repeat, too."""
     if _has_several_places(script) and script.args[-1].repeats:
         return len(places)
@@ -346,8 +346,8 @@ def _default(argument: Argument) -> str | None:
     return argument.default if argument.is_optional else _DEFAULTS.get(argument.name)
 
 
-def _asked(script: LuaScript) -> list[Argument]:
-    return [argument for argument in script.args if argument.name not in _OURS]
+def _user_args(script: LuaScript) -> list[Argument]:
+    return [argument for argument in script.args if argument.name not in _AUTOMATIC_ARGS]
 
 
 def _misuse(script: LuaScript, what: str) -> EvalshaError:

@@ -244,7 +244,7 @@ function Take.messages(queue, request, consumer_id, due_at, reply, outcome)
         skip_reason = "expired"
       elseif config.key_rate and key ~= "" then -- rare
         -- This call also writes: it delays the message, or counts its delivery.
-        skip_reason = Rate.is_held_back(queue, id, key) and "held_back"
+        skip_reason = Rate.hold_back_or_count(queue, id, key) and "held_back"
       end
 
       if skip_reason == "missing" then

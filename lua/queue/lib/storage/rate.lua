@@ -11,8 +11,8 @@ local Scores = require("queue.lib.storage.scores")
 
 local Rate = {}
 
--- Fields of an ordering key: its log, and when the message that was held back last returns. Under the name of the first, the set
--- `seen` has the time at which both are removed.
+-- Prefixes of an ordering key's two fields: its delivery log, and the due time of its latest held message. The log's field name is
+-- also a member of `seen`, whose score says when both fields are removed.
 local key_log_field, key_held_field = "\1", "\2"
 -- When the last of the held messages of all keys returns.
 local held_until_field = "held_until"
@@ -79,8 +79,8 @@ local function hold_back(queue, id, key, until_ms)
   Due.wake_owner_by(queue, math.ceil(due_at))
 end
 
--- Holds a message back if the rate of its ordering key permits no delivery now. Otherwise counts its delivery.
-function Rate.is_held_back(queue, id, key)
+-- Holds a message back if the rate of its ordering key permits no delivery now, and returns true. Otherwise counts its delivery.
+function Rate.hold_back_or_count(queue, id, key)
   local field = key_log_field .. key
   local window = recent_deliveries(queue, field)
   local room, next_at = SlidingWindow.room(window, queue.config.key_rate, 1)
@@ -95,7 +95,7 @@ function Rate.is_held_back(queue, id, key)
   return false
 end
 
--- Takes members that have left `seen`.
+-- Deletes the rate state of ordering keys whose logs have expired. `members`: what the caller has removed from `seen`.
 function Rate.delete_key_logs(queue, members)
   for _, member in ipairs(members) do
     if string.sub(member, 1, 1) == key_log_field then

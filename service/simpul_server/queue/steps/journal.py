@@ -153,7 +153,7 @@ class ImportedJournal(msgspec.Struct, forbid_unknown_fields=True):
 
 
 def decode_journal(stored: bytes) -> Journal:
-    """Also takes single entries."""
+    """Parses a stored journal, or single entries of one."""
     journal, open_calls = Journal([], [], []), list[Step]()
     for entry in stored.split(b"\0")[1:]:
         name, _, rest = entry[1:].partition(b"\1")
@@ -195,6 +195,7 @@ def wake_times(stored: bytes) -> dict[str, int]:
 def _decode_step(name: bytes, state: bytes, at_ms: bytes, until_ms: bytes, value: bytes) -> Step:
     step = Step(name.decode(), cast(StepState, state.decode()), int(at_ms), int(until_ms) or None)
     step.nested = at_ms.startswith(_NESTED) or UNSET
+    # `step.state` is still the stored state. `_decode_parts` replaces those that the API does not have.
     if step.state in _TIMED_STATES:
         step.run_ms, step.until_ms = step.until_ms or UNSET, None
     if step.state == "done":
@@ -208,7 +209,8 @@ def _decode_step(name: bytes, state: bytes, at_ms: bytes, until_ms: bytes, value
 
 def _decode_parts(step: Step, value: bytes) -> None:
     head, beside, details, result = value.split(_BETWEEN_PARTS)
-    step.beside, step.result = beside.decode() or UNSET, msgspec.Raw(result) if result else UNSET
+    step.beside = beside.decode() or UNSET
+    step.result = msgspec.Raw(result) if result else UNSET
     if step.state in _CHILDREN_STATES:
         step.state, step.until_ms = _CHILDREN_STATES[step.state], None
         step.children = msgspec.json.decode(details, type=Children)
@@ -301,7 +303,9 @@ def _encode_step(path: str, step: Step, signals: Sequence[Signal]) -> bytes:
 
 
 def _encode_retried_step(path: str, step: Step) -> bytes:
-    state = "recovered" if step.failure is UNSET else "gave_up" if step.failure.final else "retrying"
+    state = "recovered"
+    if step.failure is not UNSET:
+        state = "gave_up" if step.failure.final else "retrying"
     if step.failed_attempts is UNSET or step.state != _ATTEMPT_STATES[state] or step.signals:
         raise FieldInvalid(field=f"{path}.failure", reason="does not fit the state and failed_attempts of the step")
     result = b"" if step.result is UNSET else check_payload(f"{path}.result", step.result)
