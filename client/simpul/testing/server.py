@@ -8,7 +8,7 @@ import socket
 import subprocess
 import sys
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from importlib.metadata import PackageNotFoundError, distribution
 from pathlib import Path
 
@@ -21,7 +21,7 @@ _WATCH = (
     "import os, subprocess, sys\n"
     "server = subprocess.Popen(sys.argv[1:], stdin=subprocess.DEVNULL)\n"
     "os.close(1)\n"
-    "sys.stdin.read()\n"
+    "sys.stdin.read(1)\n"
     "server.terminate()\n"
     "server.wait()\n"
 )
@@ -46,13 +46,18 @@ def server(folder: Path) -> Iterator[str]:
             "Or name a node that runs:\n"
             "    SIMPUL_TEST_URL=http://localhost:8001 pytest"
         ) from None
+    owner_pid = os.getpid()
     for _ in range(_TRIES):
         port = _free_port()
         # Leaving the block closes the standard input, which ends the server, and waits for that.
         with _start(port, folder) as process:
             # The first line is printed when the node is ready.
             if process.stdout is not None and process.stdout.readline():
-                yield f"http://127.0.0.1:{port}"
+                try:
+                    yield f"http://127.0.0.1:{port}"
+                finally:
+                    if os.getpid() == owner_pid:
+                        _request_stop(process)
                 return
     log = (folder / "log").read_text(errors="replace")[-2000:]
     raise NotStarted(f"The server for the fixture `simpul` did not start. Its log:\n{log}")
@@ -72,6 +77,13 @@ def _start(port: int, folder: Path) -> subprocess.Popen[bytes]:
             env={**env, "XDG_STATE_HOME": str(folder), "SIMPUL_MOVABLE_TIME": "1"},
             start_new_session=True,
         )
+
+
+def _request_stop(watcher: subprocess.Popen[bytes]) -> None:
+    """Closing the watcher's standard input is not enough while a fork of the tests keeps that pipe open."""
+    if watcher.stdin is not None:
+        with suppress(OSError):  # it has ended already
+            os.write(watcher.stdin.fileno(), b"\n")
 
 
 def _free_port() -> int:

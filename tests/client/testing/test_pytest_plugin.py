@@ -476,3 +476,19 @@ def test_a_server_that_ends_at_its_start_is_not_waited_for(tmp_path: Path) -> No
     (tmp_path / "data").write_text("a file where the server wants a folder")
     with pytest.raises(server.NotStarted, match=r"Directory .* is a file"), server.server(tmp_path):
         pytest.fail("it cannot start")
+
+
+SURVIVING_FORK = """
+import multiprocessing, pathlib, time
+from simpul.testing.server import server
+
+with server(pathlib.Path.cwd()):
+    fork = multiprocessing.get_context("fork").Process(target=time.sleep, args=[90], daemon=True)
+    fork.start()
+assert fork.is_alive()
+"""
+
+
+@pytest.mark.slow
+def test_server_stops_while_a_fork_of_the_tests_still_runs(tmp_path: Path) -> None:
+    subprocess.run([sys.executable, "-c", SURVIVING_FORK], cwd=tmp_path, check=True)
