@@ -24,7 +24,7 @@ from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.tasks.origin import Origin, origin_of
 from simpul.tasks.stream import StreamItem, StreamReader
 from simpul.worker.registration import register_task
-from simpul.worker.result_wait import wait_for_result
+from simpul.worker.result_wait import wait_for_items, wait_for_result
 
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")
@@ -66,7 +66,7 @@ class AsyncJob(Generic[Result]):
         After the last item, raises what `result` raises for a job that is not done.
         """
         reader = StreamReader(self._topic, self.id, after)
-        while items := await self._topic._client._run(reader.next_items()):
+        while items := await self._topic._client._run(wait_for_items(self._topic, self.id, reader)):
             for item in items:  # async only
                 yield item  # async only
             # blocking only: yield from items

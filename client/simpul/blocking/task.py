@@ -25,7 +25,7 @@ from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.tasks.origin import Origin, origin_of
 from simpul.tasks.stream import StreamItem, StreamReader
 from simpul.worker.registration import register_task
-from simpul.worker.result_wait import wait_for_result
+from simpul.worker.result_wait import wait_for_items, wait_for_result
 
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")
@@ -67,7 +67,7 @@ class Job(Generic[Result]):
         After the last item, raises what `result` raises for a job that is not done.
         """
         reader = StreamReader(self._topic, self.id, after)
-        while items := self._topic._client._run(reader.next_items()):
+        while items := self._topic._client._run(wait_for_items(self._topic, self.id, reader)):
             yield from items
 
     def status(self) -> JobStatus:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
 from typing import Any, Literal, NamedTuple, cast
 
 import msgspec
@@ -45,26 +44,43 @@ class StreamReader:
         self._worker_check = WorkerCheck(source, job_id, "stream")
 
     def next_items(self) -> Flow[list[StreamItem]]:
-        """Returns no items once the job is done. Raises what `jobs.result` raises for any other end."""
-        while True:
-            if self._has_ended:
-                state = yield from self._read_state()
-                if state == "done":  # otherwise a redrive or a rerun has come in between
-                    return []
-            page = yield from self._poll()
-            self._has_ended = page.end is not None
-            if page.items:
-                self._after = page.items[-1].id
-                return [
-                    StreamItem(item.id, cast(_Kind, item.kind), item.step, decode(item.value)) for item in page.items
-                ]
-            if not self._after and not self._has_ended:
-                yield from self._check_for_worker()
+        """Repeats `read` until there are items, or the job is done."""
+        items = None
+        while items is None:
+            items = yield from self.read(CONSUME_WAIT_S_MAX)
+        return items
 
-    def _poll(self) -> Flow[StreamPage]:
+    def read(self, wait_s: float) -> Flow[list[StreamItem] | None]:
+        """Polls once. Returns None if nothing has come yet, and no items once the job is done.
+
+        Raises what `jobs.result` raises for any other end.
+        """
+        if self._has_ended:
+            state = yield from self._read_state()
+            if state == "done":  # otherwise a redrive or a rerun has come in between
+                return []
+        page = yield from self._poll(wait_s)
+        self._has_ended = page.end is not None
+        if page.items:
+            self._after = page.items[-1].id
+            return [StreamItem(item.id, cast(_Kind, item.kind), item.step, decode(item.value)) for item in page.items]
+        if not self._after and not self._has_ended:
+            state = yield from self.probe_state()
+            yield from self._worker_check.after_poll(state)
+        return None
+
+    def probe_state(self) -> Flow[str]:
+        """The job's state, or "unknown". The next poll returns the items of an ended job, or a lasting error."""
+        try:
+            return (yield from self._read_state())
+        except SimpulError:
+            return "unknown"
+
+    def _poll(self, wait_s: float) -> Flow[StreamPage]:
         if (pause_s := self._next_poll_at - steady_s()) > 0:
             yield Sleep(pause_s)
-        wait_s = CONSUME_WAIT_S_MAX if self._after else self._worker_check.limit_poll(CONSUME_WAIT_S_MAX)
+        if not self._after:
+            wait_s = self._worker_check.limit_poll(wait_s)
         try:
             # During an outage, a shortened poll is retried for as long as a full one.
             reply = yield self._request(wait_s).with_longer_timeout(CONSUME_WAIT_S_MAX - wait_s)
@@ -99,9 +115,3 @@ class StreamReader:
             if error.code != "transformer_mismatch":  # values are plain JSON, and the reader needs no result
                 raise
         return "done"
-
-    def _check_for_worker(self) -> Flow[None]:
-        state = "unknown"
-        with suppress(SimpulError):  # the next poll returns the items of a job that has just ended, or a lasting error
-            state = yield from self._read_state()
-        yield from self._worker_check.after_poll(state)

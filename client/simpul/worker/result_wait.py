@@ -1,4 +1,4 @@
-"""Waits for a job's result, and warns if the caller is a job that itself keeps the other one from starting."""
+"""Waits for a job's result or stream, and warns if the caller is a job that keeps the other one from starting."""
 
 from contextlib import suppress
 from typing import Any
@@ -7,10 +7,11 @@ from simpul.api_types import FindRequest
 from simpul.common.clock import steady_s
 from simpul.common.seconds import seconds_to_wait
 from simpul.error import JobPending, SimpulError
-from simpul.queue.message import Source
+from simpul.queue.message import Attempt, Source
 from simpul.queue.topic_admin import found
 from simpul.steps.running_job import current_run
 from simpul.tasks import jobs
+from simpul.tasks.stream import StreamItem, StreamReader
 from simpul.tasks.worker_check import WorkerCheck
 from simpul.transport.call import Flow, call
 from simpul.worker.family_job import current_family_job
@@ -28,8 +29,8 @@ def wait_for_result(source: Source, job_id: str, wait: float | None, kind: Any) 
     check = WorkerCheck(source, job_id)
     if (run := current_run()) is None:
         return (yield from jobs.result(source, job_id, wait, kind, check))
-    attempt, ends_at = run.attempt, steady_s() + seconds_to_wait(wait)
-    key = attempt.message.key if attempt.message.topic == source.name else None
+    ends_at = steady_s() + seconds_to_wait(wait)
+    waiting_job = _WaitingJob(run.attempt, source, job_id)
     yield from _report_waiter(source, job_id)
     try:
         while (left_s := ends_at - steady_s()) > _UNSTARTED_S:
@@ -37,17 +38,49 @@ def wait_for_result(source: Source, job_id: str, wait: float | None, kind: Any) 
                 return (yield from jobs.result(source, job_id, _UNSTARTED_S, kind))
             except JobPending as pending:
                 state = pending.state
-            attempt.report_wait(source.name if state == "ready" else None)
+            yield from waiting_job.after_poll(state)
             yield from check.after_poll(state)
-            if state == "waiting":
-                yield from _report_waiter(source, job_id)
-            if key is not None and state == "waiting":
-                if found((yield from jobs.finding(source, job_id, 0)), None).message.key == key:
-                    attempt.warn_once(_SAME_KEY, job_id, key)
-                key = None
         return (yield from jobs.result(source, job_id, max(left_s, 0), kind))
     finally:
-        attempt.report_wait(None)
+        run.attempt.report_wait(None)
+
+
+def wait_for_items(source: Source, job_id: str, reader: StreamReader) -> Flow[list[StreamItem]]:
+    """The next items of a job's stream; none once the job is done."""
+    if (run := current_run()) is None:
+        return (yield from reader.next_items())
+    waiting_job = _WaitingJob(run.attempt, source, job_id)
+    try:
+        while True:
+            items = yield from reader.read(_UNSTARTED_S)
+            if items is not None:
+                return items
+            state = yield from reader.probe_state()
+            yield from waiting_job.after_poll(state)
+    finally:
+        run.attempt.report_wait(None)
+
+
+class _WaitingJob:
+    """A running job that waits for another one, and may hold the slot or the ordering key that the other needs."""
+
+    def __init__(self, attempt: Attempt, source: Source, job_id: str) -> None:
+        self._attempt = attempt
+        self._source = source
+        self._job_id = job_id
+        self._unchecked_key = attempt.message.key if attempt.message.topic == source.name else None
+
+    def after_poll(self, state: str) -> Flow[None]:
+        """`state` is that of the awaited job."""
+        self._attempt.report_wait(self._source.name if state == "ready" else None)
+        if state != "waiting":
+            return
+        yield from _report_waiter(self._source, self._job_id)
+        if self._unchecked_key is not None:
+            body = yield from jobs.finding(self._source, self._job_id, 0)
+            if found(body, None).message.key == self._unchecked_key:
+                self._attempt.warn_once(_SAME_KEY, self._job_id, self._unchecked_key)
+            self._unchecked_key = None
 
 
 def _report_waiter(source: Source, job_id: str) -> Flow[None]:
