@@ -11,7 +11,7 @@ import pytest
 
 from simpul_server import limits
 from tests.harness.nodes.releases import node_command
-from tests.harness.support import ROOT, NodeProcess, RedisServer, cluster, redis_server, running, wait_until
+from tests.harness.support import PATIENT, ROOT, NodeProcess, RedisServer, cluster, redis_server, running, wait_until
 
 
 class Stage(NamedTuple):
@@ -57,7 +57,7 @@ def stage_without_time_bound(tmp_path_factory: pytest.TempPathFactory) -> Iterat
     """After a pause, Redis runs lock calls in their order. Otherwise it refuses them as late, and they are resent."""
     folder = tmp_path_factory.mktemp("no-time-bound")
     with redis_server(folder / "redis") as server:
-        node = NodeProcess(folder, server.url, SIMPUL_MOVABLE_TIME="1")
+        node = NodeProcess(folder, server.url, SIMPUL_MOVABLE_TIME="1", **PATIENT)
         node.command = node_command(ROOT)  # a forked node would not read that variable
         with running([node]):
             yield Stage(server, node)
