@@ -1,9 +1,9 @@
---- cache.put_with_options: store a value with tags, a stale period or a fill token, or store that there is no value.
+--- cache.put_with_options: store a value with tags, a stale period or a fill token, or an absence record (there is no value).
 -- Promises: the same as cache.put. With fill_token, the value is stored only if that fill lease is the key's latest and the key
 --   was neither written nor removed since the lease was granted, nor one of the tags removed.
 -- KEYS: fence versions entry names evictable evictable_tags outcome? tag+
 -- ARGV:
---   value?: opaque bytes, empty = store that there is no value
+--   value?: opaque bytes, empty = store an absence record
 --   ttl_ms=0: lifetime, ms; 0 = it does not expire
 --   if_version?: the version the key must have, 0 = it must not exist, empty = any
 --   stale_ms: how long the value is kept after its lifetime, for callers that accept a stale one, ms
@@ -14,13 +14,13 @@
 --   fingerprint?: of the request, empty without a request id. It is listed to keep its position
 --   keep_ms?: how long the outcome is kept, ms
 --   keep_ttl=0: 1 = the lifetime and the stale period of a fresh value stay, and ttl_ms applies only if there is none
---   guarded=0: 1 = a put of get_or_put. With fill_token it stores no computing time, so no reader refreshes the value early.
---     Without one, a value only replaces a record that there is none, unless a guarded put stored that to free waiters
+--   guarded=0: 1 = a put of get_or_put. It stores no computing time, so no reader refreshes the value early.
+--     Without fill_token, a value only replaces an absence record, and an absence record only frees the waiters of a refused fill
 -- Replies:
 --   OK version: stored; 0 = skipped
 --   VERSION_MISMATCH version:digits: the key has this version, 0 = it does not exist
 --   FILL_SUPERSEDED: the lease expired, a later one was granted, the key was written or removed, or a tag
---     was removed. Also for a guarded put without a token: its value has no such record to replace, or its record would end a refresh
+--     was removed. For a guarded put without a token: a value finds no absence record to replace, or an absence record finds a refresh
 --   KEY_ABSENT: with keep_ttl and without ttl_ms, there is no fresh value
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each
 local CacheReply = require("cache.lib.cache_reply")
@@ -42,7 +42,10 @@ if early_reply then
   return early_reply
 end
 local entry, value, fill_token = KEYS.entry, ARGV.value, ARGV.fill_token
-local is_absence, is_guarded, is_evictable = value == "", ARGV.guarded == "1", ARGV.evictable == "1"
+local is_absence = value == ""
+local is_guarded = ARGV.guarded == "1"
+local is_evictable = ARGV.evictable == "1"
+local frees_waiters = is_guarded and is_absence
 
 -- Check the conditions on the entry.
 if ARGV.if_version ~= "" then
@@ -55,14 +58,17 @@ if fill_token ~= "" then
   if Entry.fill_token(Entry.read_head(entry)) ~= fill_token then
     return { FILL_SUPERSEDED }
   end
-elseif is_guarded and is_absence then
-  -- Clients send this after a refused fill, to free its waiters. It must not end the refresh that superseded that fill.
+elseif frees_waiters then
+  -- The caller's fill was refused. If a refresh has superseded that fill, the refresh keeps its lease.
   local token = Entry.fill_token(Entry.read_head(entry))
   if token and string.find(token, Entry.refresh_token_pattern) then
     return { FILL_SUPERSEDED }
   end
-elseif is_guarded and not string.find(Entry.read_head(entry), Entry.plain_absence_pattern) then
-  return { FILL_SUPERSEDED }
+elseif is_guarded then
+  -- The caller has read an absence record, and so has no lease. If that record is gone, the key may have been removed since.
+  if not string.find(Entry.read_head(entry), Entry.plain_absence_pattern) then
+    return { FILL_SUPERSEDED }
+  end
 end
 if CounterLoss.is_lost(counter, ARGV.fence) then
   return { FENCE_MISSING }
@@ -103,8 +109,9 @@ if ARGV.keep_ttl == "1" then
     return { KEY_ABSENT }
   end
 end
-if is_guarded and is_absence then
-  fresh_until = Clock.now_ms() + ttl_ms -- keeps it from matching Entry.plain_absence_pattern, so no guarded value replaces it
+if frees_waiters then
+  -- This record follows a removal, so no guarded value may replace it. A fresh_until distinguishes it from a plain record.
+  fresh_until = Clock.now_ms() + ttl_ms
 end
 
 -- Write the entry. Its head is the version, and marks if it needs any (see cache/lib/entry).
