@@ -114,12 +114,12 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
     queues.require_fields_of(messages)
     ids = queues.ids_of(messages, request.request_id)
     plan = Plan(caches.keys, request, ids, queues.topics.get)
-    turn = TimeSlice()
+    time_slice = TimeSlice()
     for number, item in enumerate(request.operations):
         plan.add(number, item)
-        if turn.is_over:
-            await turn.yield_to_loop()
-    of = plan.partition
+        if time_slice.is_over:
+            await time_slice.yield_to_loop()
+    partition = plan.partition
     identity = identity_of("atomic", request, request.request_id)
     await _drop_results_without_room(queues, plan, request.operations)
     delayed_topics = dict.fromkeys(message.topic for message in messages if early_expiry.is_delayed(message))
@@ -127,25 +127,27 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
     call = partial(
         queues.scripts.call,
         APPLY,
-        of,
+        partition,
         identity,
         keys=plan.keys,
         items=plan.args,
-        reserves=queues.memory.reserves(of, len(ids)),
+        reserves=queues.memory.reserves(partition, len(ids)),
     )
     reply = await call()
-    if reply.code == "lock_quarantine" and _are_proven(services, of, request.operations):
+    if reply.code == "lock_quarantine" and _are_proven(services, partition, request.operations):
         reply = await call(proven=queues.scripts.generation)
     if reply.code == "request_id_reused":
         raise RequestIdReused(request_id=request.request_id)
     if not reply.is_ok:
         raise _refused(request.operations, reply)
-    if queues.scripts.is_nearly_full(of):
+    if queues.scripts.is_nearly_full(partition):
         for ack in (item for item in request.operations if isinstance(item, AckMessage)):
             await drop_journals(queues, queues.topics.get(ack.topic), [receipt_format.parse("receipt", ack.receipt).id])
-    named = iter(ids)
-    done = zip(request.operations, reply.results, strict=True)
-    results = [_result(services, of, item, result, named) for item, result in done]
+    remaining_ids = iter(ids)
+    results = [
+        _record_result(services, partition, item, result, remaining_ids)
+        for item, result in zip(request.operations, reply.results, strict=True)
+    ]
     if checks:
         _add_warnings(checks, messages, [result for result in results if isinstance(result, MessagePublished)])
     return AtomicDone(results)
@@ -161,44 +163,46 @@ def _add_warnings(
 
 async def _drop_results_without_room(queues: QueueContext, plan: Plan, operations: list[GroupOperation]) -> None:
     """The results of a group's acks are optional data, like those of any ack."""
-    positions = [2 * number + 1 for number, operation in enumerate(operations) if isinstance(operation, AckMessage)]
-    if any(given := [plan.args[at] for at in positions]):
-        results = await queues.memory.optional(plan.partition, given, RESULT_DROPPED)
-        for at, result in zip(positions, results, strict=True):
-            plan.args[at] = result
+    ack_numbers = [number for number, operation in enumerate(operations) if isinstance(operation, AckMessage)]
+    results = [plan.payload(number) for number in ack_numbers]
+    if any(results):
+        kept = await queues.memory.optional(plan.partition, results, RESULT_DROPPED)
+        for number, result in zip(ack_numbers, kept, strict=True):
+            plan.replace_payload(number, result)
 
 
-def _are_proven(services: AtomicContext, of: Partition, operations: list[GroupOperation]) -> bool:
+def _are_proven(services: AtomicContext, partition: Partition, operations: list[GroupOperation]) -> bool:
     """Whether Redis has the latest state of each checked hold although a quarantine runs, as a renewal requires."""
     scripts = services.queues.scripts
     return scripts.supports(capabilities.PROVEN_HOLDS, APPLY) and all(
         item.owner is not None
-        and services.leases.is_proven(of.lock + item.resource.encode(), item.owner.encode(), scripts.generation)
+        and services.leases.is_proven(partition.lock + item.resource.encode(), item.owner.encode(), scripts.generation)
         for item in operations
         if isinstance(item, CheckLock) and item.token >> COUNTER_BITS < scripts.generation
     )
 
 
-def _result(
-    services: AtomicContext, of: Partition, done: GroupOperation, result: int, ids: Iterator[str]
+def _record_result(
+    services: AtomicContext, partition: Partition, item: GroupOperation, result: int, ids: Iterator[str]
 ) -> GroupResult:
+    """Updates this node's rates and near cache, and returns the operation's part of the response."""
     queues, caches, _ = services
-    if isinstance(done, CheckLock):
+    if isinstance(item, CheckLock):
         return LockChecked()
-    if isinstance(done, AckMessage):
-        queues.rates.acknowledged(queues.topics.get(done.topic), 1)
+    if isinstance(item, AckMessage):
+        queues.rates.acknowledged(queues.topics.get(item.topic), 1)
         return MessageAcked()
-    if isinstance(done, PublishMessage):
-        queues.rates.published(queues.topics.get(done.topic), result)
+    if isinstance(item, PublishMessage):
+        queues.rates.published(queues.topics.get(item.topic), result)
         return MessagePublished(next(ids), not result)
-    entry_key = of.cache + done.key.encode()
-    if isinstance(done, PutValue | IncrementValue) and done.tags:
-        caches.tags.wrote(of.tag + tag.encode() for tag in done.tags)
-    if isinstance(done, PutValue):
-        caches.wrote(of, entry_key, result)
+    entry_key = partition.cache + item.key.encode()
+    if isinstance(item, PutValue | IncrementValue) and item.tags:
+        caches.tags.wrote(partition.tag + tag.encode() for tag in item.tags)
+    if isinstance(item, PutValue):
+        caches.wrote(partition, entry_key, result)
         return ValuePut(result)
-    if isinstance(done, IncrementValue):
-        caches.wrote(of, entry_key, None)
+    if isinstance(item, IncrementValue):
+        caches.wrote(partition, entry_key, None)
         return ValueIncremented(result)
     caches.near.drop_older(entry_key, INTEGER_MAX)
     return KeyInvalidated(result)

@@ -59,6 +59,14 @@ class Plan:
         """Add an operation. Raises FieldInvalid, TagNotShared, PayloadTooLarge."""
         self.args += self._packed(number, operation)
 
+    def payload(self, number: int) -> bytes:
+        """The payload of an added operation."""
+        payload: bytes = self.args[_payload_index(number)]
+        return payload
+
+    def replace_payload(self, number: int, payload: bytes) -> None:
+        self.args[_payload_index(number)] = payload
+
     @property
     def partition(self) -> Partition:
         assert self._first is not None  # noqa: S101 - a group has an operation
@@ -171,6 +179,11 @@ class Plan:
         before = self._targets.setdefault(target, number)
         if before != number:
             raise FieldInvalid(field=field, reason=f"names the same {target[0]} as operations[{before}]")
+
+
+def _payload_index(number: int) -> int:
+    """Each operation has two arguments: its text, and then its payload."""
+    return 2 * number + 1
 
 
 def _payload_of(operation: GroupOperation) -> Raw | bytes:
