@@ -233,7 +233,7 @@ class InSyncControl:
         watched.removal.note_successors(self._node_statuses.successors_of(replication_id, self._machine.state))
         probes, obstacles = await asyncio.gather(
             watched.prober.probe(keeping_up, replication, replication_id),
-            watched.removal.obstacles(silent_since, leaving, replication_id, minimum, disconnected=disconnected),
+            watched.removal.poll_obstacles(silent_since, leaving, replication_id, minimum, disconnected=disconnected),
         )
         may_excuse = len(probes) >= minimum  # otherwise renewals could not pass anyway
         replicas = [

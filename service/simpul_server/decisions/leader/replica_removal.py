@@ -68,21 +68,19 @@ class RemovalCheck:
         for replication_id in replication_ids:
             self._successors_seen_s.setdefault(replication_id, steady_s())
 
-    async def obstacles(
+    async def poll_obstacles(
         self,
         silent_since: Mapping[Replica, float],
         leaving: Collection[Replica],
         replication_id: str,
-        minimum: int,
+        in_sync_min: int,
         *,
         disconnected: Collection[Replica],
     ) -> dict[Replica, Obstacle]:
-        """The members of `leaving` that must stay. `silent_since` also has those that may have to leave soon.
+        """Queries the servers, and returns the members of `leaving` that must stay. Raises the store's errors.
 
-        Raises the store's errors."""
-        self._refusing.clear()
-        silent = {member.address for member in silent_since}
-        self._promoted_at = {address: at_s for address, at_s in self._promoted_at.items() if address in silent}
+        `silent_since` also has the members that may have to leave soon, so that their queries begin early."""
+        self._forget_outdated_reports(silent_since)
         if not silent_since:
             return {}
         electors = await self._elector_queries()
@@ -95,19 +93,24 @@ class RemovalCheck:
         for member in disconnected:
             if not electors:
                 await self._wait_for_distant_replica(member, silent_since[member])
-            elif minimum:
+            elif in_sync_min:
                 await self._wait_for_distant_servers(member, silent_since[member] + DISTANT_RESPONSE_S)
         while True:
             now_s = steady_s()
             missing = {member: self._missing(member, silent_since[member], disconnected) for member in leaving}
-            results = {member: self._obstacle(replica, minimum, now_s) for member, replica in missing.items()}
-            obstacles = {member: obstacle for member, obstacle in results.items() if obstacle}
+            obstacles = self._known_obstacles(missing, in_sync_min, now_s)
             unconfirmed = (member for member, obstacle in obstacles.items() if not obstacle.is_objection)
             may_be_confirmed_soon = any(now_s <= silent_since[member] + NEXT_PING_S for member in unconfirmed)
             if not may_be_confirmed_soon:
                 return obstacles
             self._start_queries(leaving, electors, replication_id)
             await asyncio.sleep(POLL_S)
+
+    def _forget_outdated_reports(self, silent: Collection[Replica]) -> None:
+        """A refused connection counts for one poll, and a promotion for as long as the replica is silent."""
+        self._refusing.clear()
+        addresses = {member.address for member in silent}
+        self._promoted_at = {address: at_s for address, at_s in self._promoted_at.items() if address in addresses}
 
     async def _wait_for_distant_servers(self, member: Replica, until_s: float) -> None:
         """Waits until the replica or all electors have responded. A promotion disconnects a replica without warning,
@@ -141,8 +144,17 @@ class RemovalCheck:
             last_contact_s=self._replica_contacts.last_contact_s(member.address),
         )
 
-    def _obstacle(self, replica: MissingReplica, minimum: int, now_s: float) -> Obstacle | None:
-        return removal_obstacle(replica, self._elector_reports, self._sentinel_contacts(), minimum, now_s)
+    def _known_obstacles(
+        self, missing: Mapping[Replica, MissingReplica], in_sync_min: int, now_s: float
+    ) -> dict[Replica, Obstacle]:
+        """Applies the rule to the reports that have arrived."""
+        obstacles = {}
+        for member, replica in missing.items():
+            if obstacle := removal_obstacle(
+                replica, self._elector_reports, self._sentinel_contacts(), in_sync_min, now_s
+            ):
+                obstacles[member] = obstacle
+        return obstacles
 
     def _start_queries(self, members: Collection[Replica], electors: Mapping[str, Query], replication_id: str) -> None:
         """Queries each server that has no query in flight."""

@@ -52,7 +52,7 @@ async def removal_delay_s(fault_phase: float, ping_phase: float, *, is_split: bo
         found = Replication(int(now_s * 1000), {REPLICA.address: copied}, {}, frozenset())
         leaving = [REPLICA] if copied < watched.due_offset(now_s, found.offset) else []
         silent_since = watched.silent_since(now_s, found, [REPLICA])
-        obstacles = await watched.removal.obstacles(silent_since, leaving, "id", 1, disconnected=())
+        obstacles = await watched.removal.poll_obstacles(silent_since, leaving, "id", 1, disconnected=())
         if leaving and not obstacles:
             return steady_s() - fault_s
         await asyncio.sleep(ceil(steady_s() + 0.05) - steady_s())
@@ -88,7 +88,7 @@ async def disconnection(replica_s: float, promoter_s: float, *, is_promoted: boo
         ReplicaContacts(),
     )
     began_s = steady_s()
-    obstacles = await check.obstacles({REPLICA: began_s}, [REPLICA], "id", 1, disconnected=[REPLICA])
+    obstacles = await check.poll_obstacles({REPLICA: began_s}, [REPLICA], "id", 1, disconnected=[REPLICA])
     return bool(obstacles), steady_s() - began_s
 
 
@@ -119,7 +119,7 @@ def test_behind_one_address_a_distant_replica_gets_time_to_report_its_promotion(
         prober.state_of = lambda *_: asyncio.sleep(0.9, ReplicaState.PROMOTED)
         check = RemovalCheck(prober, partial(asyncio.sleep, 0, {}), dict, ReplicaContacts())
         began_s = steady_s()
-        obstacles = await check.obstacles({REPLICA: began_s}, [REPLICA], "id", 0, disconnected=[REPLICA])
+        obstacles = await check.poll_obstacles({REPLICA: began_s}, [REPLICA], "id", 0, disconnected=[REPLICA])
         return bool(obstacles), steady_s() - began_s
 
     with asyncio.Runner(loop_factory=VirtualTime) as runner:
