@@ -26,7 +26,12 @@ export class Suspender {
       this.run.suspend({ postponeMs: 1 });
       return undefined;
     }
-    const others = this.others(first, pauses);
+    const calls = pauses.filter(isSleepOrWait);
+    const nodesSupportConcurrentWaits = this.journal.concurrentWaits !== undefined;
+    if (!nodesSupportConcurrentWaits) this.warnOfConcurrentWaits(calls);
+    else if (calls.length > 0 && pauses.length > 1) this.journal.concurrentWaits = true;
+
+    const others = this.journal.concurrentWaits ? calls.filter((call) => call !== first) : undefined;
     const unstarted = others?.find((call) => this.hasUnstartedTimeout(call));
     const isEager = this.run.settings.eagerTimeouts && unstarted !== undefined;
     const step = await this.journal.suspend(first, others, { prefer, eager_timeouts: isEager || undefined });
@@ -43,21 +48,6 @@ export class Suspender {
     return undefined;
   }
 
-  private others(first: Pause, pauses: Pause[]): OpenCall[] | undefined {
-    const { journal } = this;
-    const calls = pauses.filter(isSleepOrWait);
-    if (journal.concurrentWaits !== undefined) journal.concurrentWaits ||= calls.length > 0 && pauses.length > 1;
-    else if (calls.length > 1 && calls.some(({ kind }) => kind === "wait")) {
-      this.warn(
-        "concurrent waits",
-        `waits for "${calls[0]!.name}" and "${calls[1]!.name}" concurrently, and wakes only for one at a time. ` +
-          "That is correct if it needs all of them. To continue with the first, upgrade all nodes to 0.9.0, or use " +
-          "waitForAny() or timeoutMs.",
-      );
-    }
-    return journal.concurrentWaits ? calls.filter((call) => call !== first) : undefined;
-  }
-
   /** The work after each sleep has a time limit of its own, also if several sleeps are over at once. */
   private needsNewRun(pauses: Pause[]): boolean {
     if (!this.journal.concurrentWaits || !this.hasEndedCall || !this.run.hasUsedTimeLimit(TIME_LIMIT_SHARE))
@@ -72,6 +62,16 @@ export class Suspender {
   private awaitsOnlySignals(first: Pause, pauses: Pause[]): boolean {
     if (first.duration_ms !== undefined) return false;
     return pauses.every(({ kind, name }) => kind === "wait" && !this.journal.hasStartedTimer(name));
+  }
+
+  private warnOfConcurrentWaits(calls: OpenCall[]): void {
+    if (calls.length < 2 || !calls.some(({ kind }) => kind === "wait")) return;
+    this.warn(
+      "concurrent waits",
+      `waits for "${calls[0]!.name}" and "${calls[1]!.name}" concurrently, and wakes only for one at a time. ` +
+        "That is correct if it needs all of them. To continue with the first, upgrade all nodes to 0.9.0, or use " +
+        "waitForAny() or timeoutMs.",
+    );
   }
 
   private warnOfUnacquiredLock(): void {
