@@ -6,7 +6,7 @@ import logging
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from simpul import api_types
 from simpul.common.shell_command import shell_command
@@ -31,6 +31,13 @@ _COMPARE_EVERY_S = 30.0
 _log = logging.getLogger("simpul")
 
 
+class _Mismatch(NamedTuple):
+    """The times of a schedule on the cluster and in this worker, as texts."""
+
+    stored: str
+    declared: str
+
+
 def scheduled_tasks(worker: RegisteredWorker) -> list[TaskFunction]:
     tasks = worker.handler.tasks.values() if isinstance(worker.handler, TaskTable) else ()
     return [task for task in tasks if task.schedule]
@@ -38,9 +45,21 @@ def scheduled_tasks(worker: RegisteredWorker) -> list[TaskFunction]:
 
 def maintain(worker: RegisteredWorker) -> Flow[None]:
     """Declares the schedules of a worker, and then watches them. No error stops the worker."""
-    topic, tasks = worker.topic.name, scheduled_tasks(worker)
+    tasks = scheduled_tasks(worker)
+    mismatches = yield from _declare_all(worker, tasks)
+    try:
+        yield from _retry(partial(warn_of_leftovers, worker))
+    except SimpulError as error:
+        _log.debug("The schedules of %r are not checked: %s", worker.topic.name, error)
+    if tasks:
+        yield from _watch(worker, tasks, mismatches)
+
+
+def _declare_all(worker: RegisteredWorker, tasks: list[TaskFunction]) -> Flow[dict[str, _Mismatch]]:
+    """Returns the mismatches that remain because a declaration has failed."""
+    topic = worker.topic.name
     stored = yield from _stored_by_name(worker)
-    known = other_times(worker, stored)
+    mismatches = _find_mismatches(worker, stored)
     for task in tasks:
         try:
             yield from _retry(partial(declare, worker, task, stored.get(task.name)))
@@ -48,28 +67,32 @@ def maintain(worker: RegisteredWorker) -> Flow[None]:
             is_from_hook = not isinstance(error, SimpulError)
             _log.error("The schedule %r of %r is not declared: %s", task.name, topic, error, exc_info=is_from_hook)
         else:
-            if times := known.pop(task.name, None):
+            if mismatch := mismatches.pop(task.name, None):
                 text = "The schedule %r of %r has other times now, for all programs: %s (was %s)."
-                _log.warning(text, task.name, topic, *reversed(times))
-    try:
-        yield from _retry(partial(warn_of_leftovers, worker))
-    except SimpulError as error:
-        _log.debug("The schedules of %r are not checked: %s", topic, error)
-    while tasks:  # this only warns, because the workers of two releases would overwrite each other for ever
+                _log.warning(text, task.name, topic, mismatch.declared, mismatch.stored)
+    return mismatches
+
+
+def _watch(worker: RegisteredWorker, tasks: list[TaskFunction], reported: dict[str, _Mismatch]) -> Flow[None]:
+    """Only warns, because the workers of two releases would overwrite each other for ever."""
+    topic = worker.topic.name
+    while True:
         yield Sleep(_COMPARE_EVERY_S)
         stored = yield from _stored_by_name(worker)
         for task in tasks:
             if task.name in stored:
                 warn_of_missing_options(stored[task.name], schedules.request(topic, task.name, None, **task.schedule))
-        logged, known = known, other_times(worker, stored)
-        for name, times in known.items() - logged.items():
+        mismatches = _find_mismatches(worker, stored)
+        for name, mismatch in mismatches.items() - reported.items():
             _log.warning(
                 "The schedule %r of %r publishes at other times: %s, but this worker declares %s. Another program has "
                 "changed it, such as a worker of another release. Restart a worker that declares the right times.",
                 name,
                 topic,
-                *times,
+                mismatch.stored,
+                mismatch.declared,
             )
+        reported = mismatches
 
 
 def _retry(flow: Callable[[], Flow[_Result]]) -> Flow[_Result]:
@@ -103,15 +126,21 @@ def _stored_by_name(worker: RegisteredWorker) -> Flow[dict[str, api_types.Schedu
     return {}
 
 
-def other_times(worker: RegisteredWorker, stored: dict[str, api_types.Schedule]) -> dict[str, tuple[str, str]]:
-    """The stored and the declared times of each task for which they differ."""
-    topic, differing = worker.topic.name, {}
+def _find_mismatches(worker: RegisteredWorker, stored: dict[str, api_types.Schedule]) -> dict[str, _Mismatch]:
+    """By the name of each task whose stored times differ from those that it declares."""
+    mismatches = {}
     for task in scheduled_tasks(worker):
         if task.name in stored:
-            times = _times(stored[task.name]), _times(schedules.request(topic, task.name, None, **task.schedule))
-            if len({text.lower().replace(" ", "_") for text in times}) > 1:  # nodes respell a time zone
-                differing[task.name] = times
-    return differing
+            stored_times = _times(stored[task.name])
+            declared_times = _times(schedules.request(worker.topic.name, task.name, None, **task.schedule))
+            if _comparable(stored_times) != _comparable(declared_times):
+                mismatches[task.name] = _Mismatch(stored_times, declared_times)
+    return mismatches
+
+
+def _comparable(times: str) -> str:
+    """Nodes respell a time zone: they store "america/new york" as "America/New_York"."""
+    return times.lower().replace(" ", "_")
 
 
 def _times(schedule: api_types.Schedule | api_types.ScheduleRequest) -> str:
