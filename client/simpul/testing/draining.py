@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import sys
 import time
 from collections import deque
 from collections.abc import Callable, Iterator, Sequence
@@ -20,7 +19,7 @@ from simpul.errors import NotFound
 from simpul.outbox import in_tests
 from simpul.outbox.relay import Sweeper, check_blocking
 from simpul.queue import settling
-from simpul.queue.failure import Reject, Retry, failure_of
+from simpul.queue.failure import Failure, Reject, Retry, failure_of
 from simpul.queue.message import Attempt, Delivered
 from simpul.steps.children import ChildCalls
 from simpul.steps.retrying import LONG_BACKOFF_S
@@ -120,7 +119,8 @@ class Drain:
         self._policy = _RetryPolicy(retry=retry or pauses, pauses=pauses)
         self._handled = self._handled_before = 0
         self._ended_by_workers = _ended_by_workers()
-        self._child_calls = ChildCalls.count
+        self._child_calls_at_start = ChildCalls.count
+        self._has_warned_of_children = False
         self._workers_deadline: float | None = None
 
     def run(self) -> int:
@@ -194,8 +194,8 @@ class Drain:
         try:
             self._fixture._call(Call("/test/advance", b'{"ms":0,"catch_up":true}', _MOVED_WITHIN_S, is_optional=True))
         except NotFound:
-            if ChildCalls.count > self._child_calls:
-                self._child_calls = sys.maxsize
+            if ChildCalls.count > self._child_calls_at_start and not self._has_warned_of_children:
+                self._has_warned_of_children = True
                 _log.warning(
                     "drain() may return before a parent continues after its children. Leave SIMPUL_TEST_URL out, or "
                     "start that server with SIMPUL_MOVABLE_TIME=1"
@@ -284,9 +284,7 @@ class _RetryPolicy:
         return due_at
 
     def settling(self, attempt: _DrainedAttempt, outcome: bytes | Exception | None) -> Flow[None]:
-        """The requests after a worker's function has ended. Without `pauses`, a failed message has no delay that the
-        function did not ask for.
-        """
+        """The requests after a worker's function has ended."""
         message = attempt.message
         if self.pauses:
             self.due_at += [clock.steady_s() + seconds for seconds in attempt.backoffs_s]
@@ -296,11 +294,17 @@ class _RetryPolicy:
             yield from settling.settle([message], settling.send(settling.ack(message, outcome)))
             return
         failure = failure_of(outcome)
-        asked = not failure.count_attempt or (failure.delay is not None and not self.retry)
-        reply = yield from settling.report_failure(message, failure, None if self.pauses or asked else 0)
+        reply = yield from settling.report_failure(message, failure, None if self._keeps_delay(failure) else 0)
         # A message whose attempts do not count might be tried for ever, so nobody waits for it.
         if self.pauses and failure.count_attempt and (pause_s := settling.retry_delay(failure, reply.body)) is not None:
             self.due_at.append(clock.steady_s() + pause_s)
+
+    def _keeps_delay(self, failure: Failure) -> bool:
+        """Whether a failed message waits as it would in production. Otherwise it is ready at once."""
+        if self.pauses or not failure.count_attempt:
+            return True
+        has_requested_delay = failure.delay is not None
+        return has_requested_delay and not self.retry
 
     def is_raised(self, attempt: Attempt, error: Exception) -> bool:
         is_intended = error is attempt.interruption or isinstance(error, (Retry, Reject, AlreadyDone))

@@ -44,7 +44,7 @@ class NameTemplate:
 
     def __init__(self, template: str, function: Callable[..., Any]) -> None:
         self._template = template
-        self._parts = list(_parts(template))
+        self._parts = list(_parse(template))
         self._function_name = getattr(function, "__name__", None) or repr(function)
         self._signature = signature_of(function)
         named = {part.name.split(".")[0].split("[")[0] for part in self._parts if part.name is not None}
@@ -86,7 +86,7 @@ class NameTemplate:
         its address in memory, because that differs between processes.
         """
         arguments = self._arguments(args, kwargs)
-        return fitted("".join([part.text + self._spelled(part, arguments) for part in self._parts]))
+        return fitted("".join([part.text + self._format_field(part, arguments) for part in self._parts]))
 
     def fill_unambiguously(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> str | None:
         """The key of a result: calls with different arguments never have the same one. None if nothing identifies an
@@ -98,7 +98,7 @@ class NameTemplate:
         arguments, key = self._arguments(args, kwargs), ""
         for part in self._parts:
             try:
-                key += part.text + _value(part, arguments)
+                key += part.text + _escape_field(part, arguments)
             except Unidentified as unknown:
                 if not self._is_warned:  # the text of a QuerySet costs a query
                     self._refuse_address(part, part.field.format_map(arguments))
@@ -111,17 +111,14 @@ class NameTemplate:
         bound.apply_defaults()
         return bound.arguments
 
-    def _spelled(self, part: _Part, arguments: dict[str, Any]) -> str:
+    def _format_field(self, part: _Part, arguments: dict[str, Any]) -> str:
         if part.name is None:
             return ""
         value, text = _named(part.name, arguments), part.field.format_map(arguments)
         if is_scalar(value):
             return text
-        with suppress(Unidentified):
-            shown = in_order(value)
-            for ordered in (shown, f"frozenset({shown})"):
-                if sorted(ordered) == sorted(text):
-                    return ordered
+        if (ordered := _with_sorted_items(value, text)) is not None:
+            return ordered
         self._refuse_address(part, text)
         self._warn(part, f"uses the text of a {value.__class__.__name__}, which may change, or be that of another one")
         return text
@@ -166,16 +163,35 @@ def fitted(name: str, bytes_max: int = _NAME_BYTES_MAX) -> str:
     return f"{kept}%#{hashlib.sha256(encoded).hexdigest()}"
 
 
-def _parts(template: str) -> Iterator[_Part]:
+def _parse(template: str) -> Iterator[_Part]:
     parsed = list(_formatter.parse(template))
-    for (text, name, spec, conversion), following in zip(parsed, [*parsed[1:], None], strict=True):
-        field = f"{{{name}{f'!{conversion}' if conversion else ''}{f':{spec}' if spec else ''}}}"
-        end = "" if name is None or following is None else following[0][:1] or None
+    texts = [text for text, *_ in parsed]
+    for index, (text, name, spec, conversion) in enumerate(parsed):
+        written_conversion = f"!{conversion}" if conversion else ""
+        written_spec = f":{spec}" if spec else ""
+        field = "{" + f"{name}{written_conversion}{written_spec}" + "}"
+        if name is None or index == len(parsed) - 1:
+            end = ""
+        elif next_text := texts[index + 1]:
+            end = next_text[0]
+        else:
+            end = None
         yield _Part(text, name, field, conversion, spec or "", end)
 
 
-def _value(part: _Part, arguments: dict[str, Any]) -> str:
-    """Raises Unidentified."""
+def _with_sorted_items(value: object, text: str) -> str | None:
+    """The `text` of a collection with its items in order. None if the value formats itself in another way."""
+    with suppress(Unidentified):
+        shown = in_order(value)
+        for ordered in (shown, f"frozenset({shown})"):
+            has_same_characters = sorted(ordered) == sorted(text)
+            if has_same_characters:
+                return ordered
+    return None
+
+
+def _escape_field(part: _Part, arguments: dict[str, Any]) -> str:
+    """The text of a field for `fill_unambiguously`. Raises Unidentified."""
     if part.name is None:
         return ""
     value = _named(part.name, arguments)
