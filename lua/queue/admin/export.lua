@@ -89,6 +89,21 @@ local function range_of_list(start)
   return ids, positions
 end
 
+-- Find the members of the page.
+local members, places
+if sets[part] then
+  members, places = range_of_set(sets[part], start_in(sets[part]))
+else
+  local start, is_found = start_in_list()
+  if not is_found then
+    return { OK, 1, last, tostring(start), Clock.now_ms() }
+  end
+  members, places = range_of_list(start)
+end
+if #members == 0 then
+  return { OK, 0, last, place, Clock.now_ms() }
+end
+
 -- The id of a removed message stays in the list for a while. It may be kept as finished, or be used again.
 local function is_elsewhere(id)
   if part ~= "ready" or redis.call("HEXISTS", KEYS.removed, id) == 0 then
@@ -153,7 +168,7 @@ local function read_row(member, score)
 end
 
 -- Appends the rows of a page to `reply`. Returns how many of the members it has examined, and whether another page follows.
-local function append_page(reply, members, places)
+local function append_page(reply)
   local length, bytes = #reply, 0
   for number, member in ipairs(members) do
     local is_full = bytes > bytes_max
@@ -173,19 +188,9 @@ local function append_page(reply, members, places)
   return #members, #members == page_max
 end
 
-local members, places
-if sets[part] then
-  members, places = range_of_set(sets[part], start_in(sets[part]))
-else
-  local start, is_found = start_in_list()
-  if not is_found then
-    return { OK, 1, last, tostring(start), Clock.now_ms() }
-  end
-  members, places = range_of_list(start)
-end
 local more_at, member_at, place_at = 2, 3, 4 -- in the reply; they are known only after the page
 local reply = { OK, 0, "", "", Clock.now_ms() }
-local examined, has_more = append_page(reply, members, places)
+local examined, has_more = append_page(reply)
 reply[more_at] = has_more and 1 or 0
 reply[member_at] = members[examined] or last
 reply[place_at] = places[examined] or place
