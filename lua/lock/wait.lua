@@ -57,10 +57,10 @@ if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_ev
   local waiter = ARGV.waiter
   local hold = redis.call("GET", KEYS.hold)
   local now_ms = Clock.now_ms()
-  local place = redis.call("HGET", lock.waiter_info, waiter)
-  local waiters_ahead = not place and redis.call("ZCARD", lock.waiters)
-  if place then
-    local _, _, _, turn_ends_at, fingerprint = WaitQueue.parse_waiter(place)
+  local info = redis.call("HGET", lock.waiter_info, waiter)
+  local waiters_ahead = not info and redis.call("ZCARD", lock.waiters)
+  if info then
+    local _, _, _, turn_ends_at, fingerprint = WaitQueue.parse_waiter(info)
     if not hold and fingerprint == ARGV.fingerprint and turn_ends_at - now_ms > 0 then
       PlainTurns.take(lock, waiter, ARGV.owner, counter, ARGV.ttl_ms, now_ms, ARGV.wake_channel)
       local reply = { OK, counter + 0, ARGV.ttl_ms + 0, Grant.about_plain }
@@ -106,9 +106,9 @@ local place_count = 0 -- in how many of the queues the request already waits
 local full_number -- the number of the first lock whose queue is full
 local has_all_turns = begins_in_ms == 0
 for number, lock in ipairs(locks) do
-  local place = redis.call("HGET", lock.waiter_info, waiter)
-  if place then
-    local _, _, _, turn_ends_at, fingerprint = WaitQueue.parse_waiter(place)
+  local info = redis.call("HGET", lock.waiter_info, waiter)
+  if info then
+    local _, _, _, turn_ends_at, fingerprint = WaitQueue.parse_waiter(info)
     if fingerprint ~= ARGV.fingerprint then
       return { REQUEST_ID_REUSED }
     end

@@ -72,9 +72,9 @@ local function correct_hold_time(details, known, now_ms)
 end
 
 -- The details for a hold of which Redis has none; nothing if it needs none.
-local function new_details(known, is_stored, now_ms)
+local function new_details(known, has_same_token, now_ms)
   local max_hold_ms = known.hold_left_ms
-  if is_stored and max_hold_ms == Hold.in_doubt_ms then
+  if has_same_token and max_hold_ms == Hold.in_doubt_ms then
     max_hold_ms = 0 -- a lease that Redis has kept has not ended
   end
   if known.entries > 0 or known.permits > 0 or max_hold_ms > 0 then
@@ -96,11 +96,11 @@ local function merged_hold(lock, known, stored, now_ms)
     exits = known.exits,
     last_release = known.last_release,
   }
-  local is_stored = stored and stored.token == known.token
-  if is_stored then -- rare
+  local has_same_token = stored and stored.token == known.token
+  if has_same_token then -- rare
     update_from_stored(lock, hold, stored)
   end
-  if hold.expires_in_ms <= 0 or hold.exits >= math.max(hold.entries, 1) then
+  if hold.expires_in_ms <= 0 or hold.exits >= math.max(hold.entries, 1) then -- `entries` is 0 unless the hold is re-entrant
     return
   end
   -- The owner relies on a hold that was released once (see Hold.is_known_to_owner).
@@ -112,7 +112,7 @@ local function merged_hold(lock, known, stored, now_ms)
     hold.details = stored.details
     correct_hold_time(hold.details, known, now_ms)
   else
-    hold.details = new_details(known, is_stored, now_ms)
+    hold.details = new_details(known, has_same_token, now_ms)
   end
   if hold.details then
     hold.details.holds = math.max(0, hold.entries - hold.exits)

@@ -53,8 +53,8 @@ end
 function WaitQueue.join(lock, waiter)
   local last = redis.call("ZRANGE", lock.waiters, -1, -1, "WITHSCORES")
   local last_waiter, last_place = last[1] or "", last[2] or 0
-  local now_ms, us = Clock.now_digits()
-  local now_us = now_ms .. string.sub(us, 4)
+  local ms_digits, us_of_second = Clock.now_digits()
+  local now_us = ms_digits .. string.sub(us_of_second, -3)
   redis.call("ZADD", lock.waiters, string.format("%.0f", math.max(last_place + 1, now_us)), waiter)
   return last_waiter
 end
@@ -80,7 +80,7 @@ function WaitQueue.leave(lock, waiter, mode)
   if mode == "semaphore" then
     local limit, number = WaitQueue.waiting_limit(lock)
     if number > 1 then
-      redis.call("HSET", lock.waiter_info, limit_field, limit .. " " .. number - 1)
+      redis.call("HSET", lock.waiter_info, limit_field, limit .. " " .. (number - 1))
     else
       redis.call("HDEL", lock.waiter_info, limit_field)
     end

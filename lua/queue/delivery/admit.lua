@@ -41,23 +41,31 @@ if has_begun then
 end
 
 local admission_keep_ms = 60000 -- after this time without an admission, the next job is admitted in any case
-local is_full = ARGV.is_full == "1" and not Children.is_child_id(id) and not JobRecord.read(messages, id).cleanup_of
+
 -- The hash `admitted` has the last admitted job of each consumer. That of the whole queue is under the empty name, which no
 -- consumer has.
-local consumer = is_full and "" or Record.consumer_of(delivered or "")
-local last_admitted = redis.call("HGET", KEYS.admitted, consumer) or id
-local is_last_running
-if is_full then
-  is_last_running = redis.call("HEXISTS", messages, last_admitted) == 1 and not Job.is_finished(messages, last_admitted)
-else
-  is_last_running = redis.call("ZSCORE", queue.inflight, last_admitted)
+local whole_queue = ""
+
+-- At maxmemory, the whole queue gets one job at a time.
+if ARGV.is_full == "1" and not Children.is_child_id(id) and not JobRecord.read(messages, id).cleanup_of then
+  local last_id = redis.call("HGET", KEYS.admitted, whole_queue)
+  local is_other_job = last_id and last_id ~= id
+  local must_wait = is_other_job and redis.call("HEXISTS", messages, last_id) == 1 and not Job.is_finished(messages, last_id)
+  Memory.ignore_maxmemory(messages)
+  if not must_wait then
+    redis.call("HSET", KEYS.admitted, whole_queue, id)
+  end
+  redis.call("PEXPIRE", KEYS.admitted, admission_keep_ms) -- also after a refusal, so that the wait lasts until the last job ends
+  return { OK, must_wait and 0 or 1 }
 end
-local is_admitted = last_admitted == id or not is_last_running
+
+-- Otherwise, each consumer gets one job at a time.
+local consumer = Record.consumer_of(delivered or "")
+local last_id = redis.call("HGET", KEYS.admitted, consumer)
+if last_id and last_id ~= id and redis.call("ZSCORE", queue.inflight, last_id) then
+  return { OK, 0 }
+end
 Memory.ignore_maxmemory(messages)
-if is_admitted then
-  redis.call("HSET", KEYS.admitted, consumer, id)
-end
-if is_admitted or is_full then
-  redis.call("PEXPIRE", KEYS.admitted, admission_keep_ms)
-end
-return { OK, is_admitted and 1 or 0 }
+redis.call("HSET", KEYS.admitted, consumer, id)
+redis.call("PEXPIRE", KEYS.admitted, admission_keep_ms)
+return { OK, 1 }
