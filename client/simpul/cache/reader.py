@@ -115,6 +115,7 @@ class CacheReader:
                 if error.fields.get("field") != "max_age_ms":
                     raise
                 self._fallback_until = steady_s() + FALLBACK_S
-        if max_age_ms < AGE_MS_MAX:
+        has_written_recently = max_age_ms < AGE_MS_MAX
+        if has_written_recently:
             request = msgspec.structs.replace(request, consistency="strong")
         return (yield to_call(request))

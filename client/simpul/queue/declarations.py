@@ -53,9 +53,15 @@ class _Declared(NamedTuple):
     name: str
 
     def __str__(self) -> str:
-        prefixes = {_Kind.SETTINGS: "", _Kind.SCHEDULE: f"the schedule {self.name} of "}
-        whose = prefixes.get(self.kind, f"the subscription {self.name} of ") + self.topic
-        return f"the settings of {whose}" if self.kind in (_Kind.SETTINGS, _Kind.SUBSCRIPTION_SETTINGS) else whose
+        match self.kind:
+            case _Kind.SETTINGS:
+                return f"the settings of {self.topic}"
+            case _Kind.SUBSCRIPTION:
+                return f"the subscription {self.name} of {self.topic}"
+            case _Kind.SUBSCRIPTION_SETTINGS:
+                return f"the settings of the subscription {self.name} of {self.topic}"
+            case _Kind.SCHEDULE:
+                return f"the schedule {self.name} of {self.topic}"
 
 
 class _Loss(msgspec.Struct):
@@ -257,7 +263,8 @@ class Declarations:
             return
         self._polled_at = steady_s()
         with suppress(SimpulError):
-            last, known = (yield from _last_emptying()), self._emptied or _Loss()
+            last = yield from _last_emptying()
+            known = self._emptied or _Loss()
             # A node may lag behind, and a cluster that was recreated counts its generations from 1.
             if last.generation > known.generation or last.at_ms > known.at_ms:
                 self._emptied, self._due = last, set(self._kept)

@@ -48,11 +48,16 @@ class ReplayCheck:
             names,
         )
 
+    def _before_threads(self, steps: list[Step]) -> list[Step]:
+        """The steps before the last one that was asked for while the job had only one thread. A later step may belong
+        to a thread that has not started yet."""
+        if self._asked_before_threads is None:
+            return steps
+        positions = (position for position, step in enumerate(steps) if step.name in self._asked_before_threads)
+        return steps[: max(positions, default=0)]
+
     def _unasked(self, earlier: list[Step]) -> Iterator[str]:
-        if self._asked_before_threads is not None:  # a thread that has not started yet cannot be seen
-            positions = (position for position, step in enumerate(earlier) if step.name in self._asked_before_threads)
-            earlier = earlier[: max(positions, default=0)]
-        for step in earlier:
+        for step in self._before_threads(earlier):
             if step.nested:
                 continue
             if step.name not in self._asked:

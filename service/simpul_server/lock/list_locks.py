@@ -85,7 +85,7 @@ class LockListing:
         self._keys = keys = locks.keys
         self._locks = locks
         self._key_prefixes = {start for partition in keys.partitions for start in (partition.lock, partition.waiters)}
-        self._lengths = {len(start) for start in self._key_prefixes}
+        self._key_prefix_lengths = {len(start) for start in self._key_prefixes}
 
     async def page(self, prefix: str, limit: int, cursor: str, visible: tuple[bytes, ...]) -> LockList:
         """One page of the locks whose names begin with one of `visible`. The names in the cursor are filtered too.
@@ -95,7 +95,8 @@ class LockListing:
         name_prefix = encode_name("prefix", prefix) if prefix else b""
         at = Cursor.decode(cursor) if cursor else Cursor.first(self._primaries)
         pattern = self._keys.pattern + literal_pattern(name_prefix) + b"*"
-        names, scanned = [name for name in at.found if name.startswith(visible)], 0
+        names = [name for name in at.found if name.startswith(visible)]  # left over from the previous page
+        scanned = 0
         while at.scan is not None and len(names) < limit and scanned < KEYS_SCANNED_MAX:
             count = max(SCAN_COUNT_MIN, limit - len(names))
             scanned += count
@@ -116,7 +117,7 @@ class LockListing:
         """The names of the locks that these Redis keys belong to, each once."""
         names: dict[bytes, None] = {}
         for key in keys:
-            for length in self._lengths:
+            for length in self._key_prefix_lengths:
                 if key[:length] in self._key_prefixes and key.startswith(name_prefix, length):
                     names[key[length:]] = None
         return list(names)
@@ -135,7 +136,7 @@ class LockListing:
             token=first.token if first else None,
             expires_in_ms=first.expires_in_ms if first else None,
             waiter_count=state.waiter_count,
-            held_ms=first.held_ms or 0 if first else None,
+            held_ms=(first.held_ms or 0) if first else None,
             longest_wait_ms=state.waiters[0].waits_ms if state.waiters else None,
         )
 

@@ -132,17 +132,19 @@ export class Job<Result = unknown> {
 
   /** Concurrent calls share one attempt, and so keep their order. It resolves early if the signal is aborted. */
   #publishRow(signal?: AbortSignal): Promise<void> {
-    const publishing = (this.#publishing ??= this.#publish!().then((isPublished) => {
+    this.#publishing ??= this.#publish!().then((isPublished) => {
       this.#publishing = undefined;
       if (isPublished) this.#publish = undefined;
-    }));
+    });
+    const publishing = this.#publishing;
     return new Promise((resolve) => {
       const end = () => {
         signal?.removeEventListener("abort", end);
         resolve();
       };
       signal?.addEventListener("abort", end);
-      void (signal?.aborted ? end() : publishing.then(end));
+      if (signal?.aborted) end();
+      else void publishing.then(end);
     });
   }
 
@@ -160,9 +162,9 @@ export class Job<Result = unknown> {
   private async encodeSignal(data: unknown): Promise<unknown> {
     // Copied now, because the caller may change its data later.
     const subject = `A signal to a job of ${this.topic}`;
-    const plain = snapshot(() => data, this.#context.log, subject);
-    if (!this.#transformer) return this.#publishRow().then(plain);
-    const wrapped = snapshot(() => wrap(this.#transformer, data), this.#context.log, subject);
+    const readPlain = snapshot(() => data, this.#context.log, subject);
+    if (!this.#transformer) return this.#publishRow().then(readPlain);
+    const readWrapped = snapshot(() => wrap(this.#transformer, data), this.#context.log, subject);
     const isJson = isSimple(data);
     const isPlain = await this.status().then(
       ({ message }) => !isTransformedJob(message.data),
@@ -173,7 +175,7 @@ export class Job<Result = unknown> {
         throw error;
       },
     );
-    return isPlain ? plain() : wrapped();
+    return isPlain ? readPlain() : readWrapped();
   }
 
   private resultOf({ message, result = null }: JobStatus): unknown {

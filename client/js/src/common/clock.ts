@@ -13,8 +13,8 @@ export const { clearInterval, clearTimeout, setImmediate, setInterval, setTimeou
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
 // On Linux, Node's monotonic clock stops while the machine is suspended, but the uptime continues.
-const sinceBoot = () => (process.platform === "linux" ? uptime() * 1000 - performance.now() : 0);
-const sinceBootAtStart = sinceBoot();
+const uptimeAheadMs = () => (process.platform === "linux" ? uptime() * 1000 - performance.now() : 0);
+const uptimeAheadAtStartMs = uptimeAheadMs();
 let suspendedMs = 0;
 let wallAheadMs = Date.now() - performance.now();
 
@@ -24,7 +24,7 @@ export function now(): number {
   // The uptime is read from a file, so only after the wall clock has jumped.
   if (Math.abs(Date.now() - monotonic - wallAheadMs) > 100) {
     wallAheadMs = Date.now() - monotonic;
-    suspendedMs = Math.max(suspendedMs, sinceBoot() - sinceBootAtStart);
+    suspendedMs = Math.max(suspendedMs, uptimeAheadMs() - uptimeAheadAtStartMs);
   }
   return monotonic + suspendedMs;
 }

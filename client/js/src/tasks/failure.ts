@@ -58,12 +58,17 @@ function deadLetterReason(error: unknown, attempt: number): string | undefined {
   return stored && errorSummary(stored);
 }
 
+/** Undefined if the error leaves the delay to the backoff. */
+function requestedDelayMs(error: unknown, attempt: number): number | undefined {
+  if (error instanceof Retry) return error.delayMs;
+  if (error instanceof UnknownTask) return UNKNOWN_TASK_DELAYS_MS[attempt - 1];
+  return undefined;
+}
+
 function retryFields(error: unknown, attempt: number) {
   const backoffMs = Math.round(RETRY_MS * 2 ** Math.min(attempt - 1, DOUBLINGS_MAX) * (0.8 + Math.random() * 0.4));
-  const { delayMs, countAttempt } =
-    error instanceof Retry
-      ? error
-      : { delayMs: error instanceof UnknownTask ? UNKNOWN_TASK_DELAYS_MS[attempt - 1] : undefined, countAttempt: true };
+  const delayMs = requestedDelayMs(error, attempt);
+  const countAttempt = error instanceof Retry ? error.countAttempt : true;
   const isTimeLimit = error instanceof SimpulError && error.code === "time_limit_exceeded";
   const text = isTimeLimit ? `TimeLimitExceeded: ${error.message}` : errorSummary(error);
   return {

@@ -124,17 +124,24 @@ def _awaiting_import(member: NodeView, earlier: Sequence[Backup]) -> Backup | No
     if not earlier or earlier[-1].exported_at_s > adopted_at_s:
         return None
     for backup in reversed(earlier):
-        if section := _main_section(backup.export):
-            if not member.export[section]:
-                return backup
-            # New keys may be meant to replace the old ones, so this only warns.
-            if section == "keys" and _digests(member.export).isdisjoint(_digests(backup.export)):
-                note(
-                    "the cluster has none of the API keys from before `simpul adopt`. If clients still use them, "
-                    f"run `simpul cluster import` with {backup.path / EXPORT_FILE}"
-                )
-            break
+        section = _main_section(backup.export)
+        if section is None:
+            continue
+        if not member.export[section]:
+            return backup
+        if section == "keys":
+            _warn_if_keys_replaced(member, backup)
+        return None
     return None
+
+
+def _warn_if_keys_replaced(member: NodeView, backup: Backup) -> None:
+    """New keys may be meant to replace the old ones, so this only warns."""
+    if _digests(member.export).isdisjoint(_digests(backup.export)):
+        note(
+            "the cluster has none of the API keys from before `simpul adopt`. If clients still use them, "
+            f"run `simpul cluster import` with {backup.path / EXPORT_FILE}"
+        )
 
 
 def _digests(export: dict[str, Any]) -> set[str]:
@@ -144,9 +151,14 @@ def _digests(export: dict[str, Any]) -> set[str]:
 def _main_section(export: dict[str, Any]) -> str | None:
     """The most important section that an import would fill. An import skips expired keys."""
     now_ms = time.time() * 1000
-    if any(not 0 < key["expires_at_ms"] <= now_ms for key in export.get("keys", ())):
+    if any(not _is_expired(key, now_ms) for key in export.get("keys", ())):
         return "keys"
     return next((section for section in ("tenants", "settings") if export.get(section)), None)
+
+
+def _is_expired(key: dict[str, Any], now_ms: float) -> bool:
+    expires_at_ms: int = key["expires_at_ms"]  # 0 = never
+    return 0 < expires_at_ms <= now_ms
 
 
 def _write(target: Path, source: NodeView | Backup, owner: str) -> None:

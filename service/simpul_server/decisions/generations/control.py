@@ -179,7 +179,7 @@ class GenerationControl:
         for link in primaries:
             with self._checks.isolate(link):
                 await self._writer.remove_fences(link, delayed)
-                raise Refused(GenerationDelayed(limit=RAISES_AN_HOUR))
+                raise Refused(GenerationDelayed(limit=RAISES_AN_HOUR))  # `isolate` records it, and the loop continues
 
     async def _begin_generation(self, new: NewGeneration, inspection: _Inspection) -> bool:
         """Returns whether the generation has begun."""
@@ -196,11 +196,12 @@ class GenerationControl:
 
     async def _store_findings(self, inspected: Connected, new: NewGeneration) -> bool:
         """Returns whether every partition of these primaries has its findings stored."""
-        stored = 0
+        stored_count = 0
         for link in self._checks.working(inspected):
             with self._checks.isolate(link):
-                stored += await self._writer.store_findings(link, new)
-        return stored == len(inspected)
+                if await self._writer.store_findings(link, new):
+                    stored_count += 1
+        return stored_count == len(inspected)
 
     async def _install_fences(self, inspection: _Inspection) -> None:
         for link, incarnation in self._checks.working(inspection.primaries).items():
