@@ -1,4 +1,4 @@
-"""A reader's text equals the job's result, unless it saw a gap."""
+"""A reader's text equals the job's result, except for the items that a gap stands for."""
 
 import itertools
 import json
@@ -18,11 +18,12 @@ import pytest
 from simpul import Job, Simpul
 
 from simpul_server.keys import Keys
-from tests.harness.clients.stream_text import GAP, Item, texts_of
+from tests.harness.clients.stream_text import GAP, Item
 from tests.harness.redis.redis_servers import redis_cluster
 from tests.harness.suite.release_tier import cases
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, ROOT, cluster, redis_server
 from tests.job_programs.streams import plans
+from tests.job_programs.streams.checker import wrong_steps
 from tests.typescript.package import built, has_node, run
 
 pytestmark = pytest.mark.slow
@@ -121,7 +122,7 @@ def check_jobs(urls: list[str], kind: str, seed: int, topic: str, on_item: Calla
             expected = {None: "run "} | {name: text for name, text in result["texts"].items() if text}
             live = future.result()
             for items in (live, later):
-                assert GAP in items or texts_of(items) == expected, items
+                assert not wrong_steps(items, expected), (items, expected)
             without_gap += GAP not in live
     return without_gap
 
