@@ -8,7 +8,7 @@ from tests.job_programs.races.program import Program, child, gather, lock, poll,
 class Example(NamedTuple):
     program: Program
     effects: dict[str, int]
-    """Some effects of the right ledger, with their hours."""
+    """Some effects of the right ledger, with their hours. With a correction, all of them."""
     correction: str | None = None
     end: str = "done"
 

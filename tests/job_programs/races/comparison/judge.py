@@ -12,7 +12,7 @@ from tests.harness.nodes.releases import LATEST, Release, node_command
 from tests.harness.support import ROOT, HttpNode, NodeProcess, RedisServer, running
 from tests.job_programs.races.comparison.examples import Example
 from tests.job_programs.races.comparison.ledger import Ledger, Worker, ledgers_of
-from tests.job_programs.races.oracle import expected_of
+from tests.job_programs.races.oracle import Expected, expected_of
 from tests.job_programs.races.program import Program
 from tests.typescript.package import bundle_client
 
@@ -44,34 +44,54 @@ class Judge:
         return ledgers_of(program, self.old_node, on_old_node) | ledgers_of(program, self.new_node, on_new_node)
 
     def check_example(self, example: Example) -> str:
-        ledgers = self._ledgers(example.program)
-        released, checkout = ledgers.pop(RELEASED), ledgers[CHECKOUT]
-        for setup, ledger in ledgers.items():
-            _require_single_effects(setup, ledger)
-            if example.correction is None or setup == OLD_WORKER:
-                _require_same(setup, ledger, released)
-        missing = {(hour, name) for name, hour in example.effects.items()} - set(checkout.effects)
-        assert not missing, f"{CHECKOUT}: lacks {missing} in {checkout.effects}"
-        winners = {name for _, name in checkout.effects if " won by " in name}
-        assert winners <= example.effects.keys(), f"{CHECKOUT}: has a wrong winner in {checkout.effects}"
-        assert checkout.end == example.end, f"{CHECKOUT}: is {checkout.end} instead of {example.end}"
-        return f"corrected: {example.correction}" if example.correction else "same"
+        return compare_example(example, self._ledgers(example.program))
 
     def check_generated(self, program: Program) -> str:
-        """The ledgers must agree until the first hour that depends on timing."""
-        expected = expected_of(program)
-        until = min(expected.ambiguous_from, expected.late_choice_from)
-        ledgers = self._ledgers(program)
-        released = ledgers.pop(RELEASED)
-        for setup, ledger in ledgers.items():
-            _require_single_effects(setup, ledger)
-            _require_same(setup, ledger, released, until)
-            if not expected.has_concurrent_lock:
-                _require_same_replays(setup, ledger)
-            assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"
-        if until == math.inf:
-            return "same"
-        return "same until a tie" if until == expected.ambiguous_from else "same until a late worker's choice"
+        return compare_generated(expected_of(program), self._ledgers(program))
+
+
+def compare_example(example: Example, ledgers: dict[str, Ledger]) -> str:
+    others = dict(ledgers)
+    released, checkout = others.pop(RELEASED), others[CHECKOUT]
+    listed = Ledger([(hour, name) for name, hour in example.effects.items()], example.end)
+    for setup, ledger in others.items():
+        _require_single_effects(setup, ledger)
+        if example.correction is None or setup == OLD_WORKER:
+            _require_same(setup, ledger, released)
+        elif setup == CHECKOUT:
+            _require_same(setup, ledger, listed)
+        else:
+            _require_mix_of(setup, ledger, released, listed)
+    missing = set(listed.effects) - set(checkout.effects)
+    assert not missing, f"{CHECKOUT}: lacks {missing} in {checkout.effects}"
+    winners = {name for _, name in checkout.effects if " won by " in name}
+    assert winners <= example.effects.keys(), f"{CHECKOUT}: has a wrong winner in {checkout.effects}"
+    assert checkout.end == example.end, f"{CHECKOUT}: is {checkout.end} instead of {example.end}"
+    return f"corrected: {example.correction}" if example.correction else "same"
+
+
+def compare_generated(expected: Expected, ledgers: dict[str, Ledger]) -> str:
+    """The ledgers must agree until the first hour that depends on timing."""
+    until = min(expected.ambiguous_from, expected.late_choice_from)
+    others = dict(ledgers)
+    released = others.pop(RELEASED)
+    for setup, ledger in others.items():
+        _require_single_effects(setup, ledger)
+        _require_same(setup, ledger, released, until)
+        if not expected.has_concurrent_lock:
+            _require_same_replays(setup, ledger)
+        assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"
+    if until == math.inf:
+        return "same"
+    return "same until a tie" if until == expected.ambiguous_from else "same until a late worker's choice"
+
+
+def _require_mix_of(setup: str, ledger: Ledger, released: Ledger, corrected: Ledger) -> None:
+    """Mixed releases may apply a correction in part. That explains no difference before its first hour."""
+    differences = set(released.effects) ^ set(corrected.effects)
+    until = min((hour for hour, _ in differences), default=math.inf)
+    _require_same(setup, ledger, released if ledger.end == released.end else corrected, until)
+    assert ledger.end in (released.end, corrected.end), f"{setup}: is {ledger.end} instead of {corrected.end}"
 
 
 def _require_same(setup: str, ledger: Ledger, reference: Ledger, until: float = math.inf) -> None:
