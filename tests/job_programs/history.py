@@ -25,6 +25,7 @@ from the proxy:
     refused      receipt, path, code
     releasing    resource, token
 from the driver and the faults:
+    old_worker   worker: it starts with the client of a release
     enqueued, signalled, dead, lost, ended    id, and details
     redriven, skipped    id; and restart, or the reason
     final        id, state: of each job that has run, when the topics are drained
@@ -58,7 +59,7 @@ class History:
 
     def add(self, kind: str, **fields: object) -> None:
         with self.path.open("ab", buffering=0) as file:
-            file.write(json.dumps({"kind": kind, **fields, "at": time.time()}).encode() + b"\n")
+            file.write(json.dumps({"kind": kind, "at": time.time(), **fields}).encode() + b"\n")
 
     def events(self) -> list[Event]:
         if self.path.stat().st_size > self._read_bytes:

@@ -1,4 +1,4 @@
-"""Checks a history. No rule reads a clock: a fault excuses a run only if the history shows that the run was hit."""
+"""Checks a history. No rule has a deadline: a fault excuses a run only if the history shows that the run was hit."""
 
 import itertools
 from collections import defaultdict
@@ -9,6 +9,9 @@ from tests.job_programs.history import Event, History
 from tests.job_programs.runs import Rules, Run
 from tests.job_programs.saga_rules import SagaRules
 from tests.job_programs.scenario import Operation, Program, Scenario, batch_of, walk
+
+_NEAR_TIME_LIMIT = 0.8
+"""As a share of the limit. Workers wait for their steps until 0.9 of it."""
 
 
 class Violation(NamedTuple):
@@ -111,8 +114,16 @@ class _Model(Rules):
     def steps_are_abandoned_only_at_the_time_limit(self) -> Iterator[str]:
         """No other step hangs, so the worker itself has blocked it."""
         for run in self._runs:
-            if run.find("abandoned") and self._scenario.time_limit_s is None:
-                yield f"{run.label} has waited for a step in vain"
+            if not all(map(self._may_be_at_time_limit, run.find("abandoned"))):
+                yield f"{run.label} has abandoned a step, and no time limit explains that"
+
+    def _may_be_at_time_limit(self, event: Event) -> bool:
+        """The proxy records a delivery before the run begins, so a slow machine only lengthens the time since then."""
+        limit_s = self._scenario.time_limit_s
+        return limit_s is not None and any(
+            event.receipt in delivered.receipts and event.at - delivered.at >= _NEAR_TIME_LIMIT * limit_s
+            for delivered in self._history.find("delivered")
+        )
 
     def runs_of_a_key_do_not_overlap(self) -> Iterator[str]:
         for first, second in itertools.combinations([run for run in self._runs if not run.is_lost], 2):

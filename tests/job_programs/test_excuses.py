@@ -30,14 +30,19 @@ PROGRAM = [
     step("charge"),
     step("timed", timeout_ms=300),
     step("retrying", attempts=1),
+    step("timed retry", attempts=1, timeout_ms=300),
+    step("outer", body=[step("nested")]),
     step("batch", batch={"members": [job_of("member", "resize")], "then": job_of("then", "notify")}),
     {"op": "group", "name": "group", "how": "task_group", "branches": [[step("grouped")]]},
     {"op": "wait", "name": "approval", "signals": ["approved"], "ms": 100},
+    {"op": "wait", "name": "any", "signals": ["approved"], "ms": 100, "any": True},
     {"op": "children", "name": "children", "jobs": [job_of("child", "ship")]},
     {"op": "on_failure", "name": "undo", "jobs": [job_of("cleanup", "refund")]},
 ]
 STOP = Fault("stop_timeout", STEP, None, 0, after_request=False)
-SCENARIO = Scenario(0, [Job("job", PROGRAM)], [Worker("threads")], [STOP])
+HUNG_STEP = Fault("hung_step", STEP, None, 0, after_request=False)
+"""It gives the jobs a time limit of 2 s."""
+SCENARIO = Scenario(0, [Job("job", PROGRAM)], [Worker("threads"), Worker("threads", is_old=True)], [STOP, HUNG_STEP])
 
 first, second, third = (Delivery("job", number) for number in (1, 2, 3))
 child, child_again, child_last = (Delivery("child", number, parent="job") for number in (1, 2, 3))
@@ -106,6 +111,19 @@ def lost(job: str, *, outbox: bool) -> Events:
     return event("lost", id=job, job=job, outbox=outbox)
 
 
+def abandoned(delivery: Delivery, after_s: float) -> Events:
+    delivered = event("delivered", receipts=[delivery.receipt], at=100 - after_s)
+    return delivered + delivery.begin + delivery.event("abandoned", at=100)
+
+
+def unasked(names: str) -> Events:
+    return event("unasked", text=f"Job 'job' has returned, but this run never asked for its stored steps {names}.")
+
+
+def timed_out(name: str) -> Events:
+    return first.event("failure", name=name, value=["TimeoutError", "", 1])
+
+
 CASES: dict[str, dict[str, list[Events]]] = {
     "steps_run_once": {
         "lost delivery": [
@@ -166,6 +184,29 @@ CASES: dict[str, dict[str, list[Events]]] = {
         ],
         "stop timeout": [planted(late_step(then)), excuse(fault("stop_timeout", worker=1)), late_step(first)],
     },
+    "steps_are_abandoned_only_at_the_time_limit": {
+        "time limit": [
+            unless_excused(abandoned(first, 1)),
+            excuse(abandoned(first, 1.8)),
+            planted(abandoned(second, 1)),
+        ],
+    },
+    "replays_ask_for_all_stored_steps": {
+        "old worker, and a step that is not nested": [
+            excuse(event("old_worker", worker=1)),
+            first.begin,
+            unasked("'nested'"),
+            planted(unasked("'nested', 'charge'")),
+        ],
+        "old worker that has not run the job yet": [
+            excuse(event("old_worker", worker=2)),
+            first.begin,
+            child_again.begin,
+            planted(unasked('"nested"')),
+            second.begin,
+            unasked('"nested"'),
+        ],
+    },
     "runs_of_a_key_do_not_overlap": {
         "lost delivery": [
             first.begin,
@@ -207,6 +248,15 @@ CASES: dict[str, dict[str, list[Events]]] = {
         ],
     },
     "waits_have_one_outcome": {
+        "late signal of a wait for any": [
+            first.begin,
+            first.event("wait", name="approval"),
+            excuse(first.event("wait", name="any")),
+            event("signalled", id="job", name="approved", is_stored=True),
+            first.event("wait", name="any"),
+            first.event("woke", name="any", value="timeout"),
+            planted(woke(second, "timeout")),
+        ],
         "restart": [
             event("signalled", id="job", name="approved", is_stored=True),
             planted(woke(first, "timeout")),
@@ -297,6 +347,12 @@ CASES: dict[str, dict[str, list[Events]]] = {
         ],
     },
     "steps_have_their_own_attempts": {
+        "timeout of the step": [
+            first.begin,
+            unless_excused(timed_out("retrying")),
+            excuse(timed_out("timed retry")),
+            planted(first.event("failure", name="timed retry", value=["KeyError", "", 1])),
+        ],
         "fault": [
             failed(first, "retrying"),
             excuse(first.event("lock_lost")),

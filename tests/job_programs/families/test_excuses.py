@@ -105,6 +105,15 @@ CASES: dict[str, dict[str, list[Events]]] = {
         ],
     },
     "cleanups_keep_the_ordering_key": {
+        "thread of an earlier run": [
+            excuse(begin(next_job)),
+            SAGA,
+            unless_excused(begin(next_job)),
+            next_job.step("work"),
+            next_job.settle(),
+            planted(work(Delivery("last", key="customer"))),
+            work(cleanup),
+        ],
         "redriven cleanup": [SAGA, work(next_job), steps_around(command("redrive", "cleanup"), cleanup)],
     },
     "cleanups_run_exactly_if_their_job_failed": {
