@@ -149,6 +149,8 @@ class Client:
             values |= {name: answer[field] for field, name in keep.items() if answer.get(field) is not None}
         elif outcome == "refused":
             values["retry"] = answer.get("retry", "later")
+            if code == "lock_quarantine" and "left_ms" in answer:
+                values["left_ms"] = answer["left_ms"]
         return Event(self.name, operation, target, invoked_ms, completed_ms, outcome, code, f"n{node + 1}", values)
 
     async def look(self, node: int, path: str) -> dict[str, Any]:

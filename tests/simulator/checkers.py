@@ -17,10 +17,13 @@ from tests.simulator.cluster import NODES
 from tests.simulator.faults import (
     UNNOTICED_S,
     a_lagging_replica_in_sync_takes_over,
+    a_replica_takes_over,
     redis_goes_back_in_time,
+    redis_restarts,
+    redis_restarts_above_maxmemory,
 )
 from tests.simulator.operator_changes import REMOVING_FAULTS
-from tests.simulator.recovery import DEADLOCK, RECOVERY_S_MAX
+from tests.simulator.recovery import DEADLOCK, QUARANTINE, RECOVERY_S_MAX
 from tests.simulator.system.node import RESTART
 
 NEAR_STALE_MS = 1_000
@@ -30,6 +33,20 @@ SLACK = 1.05
 """The factor by which Redis may keep a lease longer than was reported to its holder."""
 ROUNDED_MS = 3
 """The time by which a node's record of a lease may fall short, because several steps round it down."""
+ANNOUNCEMENTS_MS = 60_000, 600_000, 3_600_000, 86_400_000
+"""A node announces the first of these that covers its longest lease."""
+SILENT_GRANTS_MS = 10_000
+"""How long a silent node may still grant locks, by default."""
+_REPLACING_FAULTS = {
+    fault.__name__
+    for fault in (
+        redis_restarts,
+        redis_restarts_above_maxmemory,
+        a_replica_takes_over,
+        a_lagging_replica_in_sync_takes_over,
+    )
+}
+"""These faults replace the process of Redis. They lose no data, but the nodes may be unable to prove that."""
 
 
 def check_history(history: Sequence[Event]) -> list[Violation]:
@@ -48,6 +65,7 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
     return [
         *(one for one in about_data if not _may_go_unnoticed(one, history)),
         *every_node_recovers(history),
+        *lasting_quarantines_have_a_reason(history),
         *deadlocks_are_ended(history),
         *status_matches_refusals(history),
     ]
@@ -179,6 +197,22 @@ def every_node_recovers(history: Sequence[Event]) -> list[Violation]:
         for event in select(history, "serves")
         if event.outcome != "ok" or event.completed_ms - event.values["since_ms"] > 1_000 * RECOVERY_S_MAX
     ]
+
+
+def lasting_quarantines_have_a_reason(history: Sequence[Event]) -> list[Violation]:
+    """Check that a quarantine follows a possible data loss, and ends with the last lease of a missing node.
+
+    See docs/failures.md#what-a-silent-node-costs.
+    """
+    has_cause = bool(losses(history)) or any(fault.target in _REPLACING_FAULTS for fault in select(history, NEMESIS))
+    found = []
+    for event in select(history, QUARANTINE):
+        announced_ms = min(length for length in ANNOUNCEMENTS_MS if length >= event.values["lease_ms"])
+        if not has_cause:
+            found.append(conflict("needless quarantine", "Redis has neither lost data nor been replaced", event))
+        elif event.values["left_ms"] > (announced_ms + SILENT_GRANTS_MS) * SLACK:
+            found.append(conflict("quarantine too long", f"no node had to announce over {announced_ms} ms", event))
+    return found
 
 
 def status_matches_refusals(history: Sequence[Event]) -> list[Violation]:

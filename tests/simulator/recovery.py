@@ -15,6 +15,9 @@ RECOVERY_S_MAX = 8.0
 """The time allowed for recovery after the last fault. The slowest case is a node that was silent when Redis lost its
 data. The cluster then waits one second each for the delegation, the lease and an election."""
 ANNOUNCED_MS = int(SETTINGS["SIMPUL_LEASE_COVER_MS"])
+QUARANTINE = "quarantine"
+"""The operation of an event that records a quarantine whose end the probes do not wait for. It has `left_ms`, and the
+run's longest lease as `lease_ms`."""
 DEADLOCK = "deadlock"
 """The operation of an event that records a planted deadlock. Its outcome is ok if one of the two waits was ended."""
 DEADLOCK_S_MAX = 0.5
@@ -37,8 +40,11 @@ async def probe_recovery(context: RunContext) -> None:
     has_locks = not may_quarantine_last(context.recorder.history, context.job_ms)
     for node in range(len(context.nodes)):
         for path, body in _CALLS:
-            is_served = await _until_served(client, node, path, body, accepts_quarantine=not has_locks)
-            outcome: Outcome = "ok" if is_served else "refused"
+            served = await _until_served(client, node, path, body, accepts_quarantine=not has_locks)
+            if served and served.code == "lock_quarantine":
+                times = {"left_ms": served.values["left_ms"], "lease_ms": context.job_ms}
+                context.recorder.instant("alive", QUARANTINE, served.node, "ok", **times)
+            outcome: Outcome = "ok" if served else "refused"
             context.recorder.instant("alive", "serves", f"n{node + 1} {path}", outcome, since_ms=began_ms)
         await _until_healthy(client, node, began_ms, has_locks=has_locks)
     client.close()
@@ -104,15 +110,15 @@ async def _until_healthy(client: Client, node: int, since_ms: float, *, has_lock
 
 async def _until_served(
     client: Client, node: int, path: str, body: dict[str, Any], *, accepts_quarantine: bool
-) -> bool:
+) -> Event | None:
     ends_ms = client.recorder.now_ms() + 2_000 * RECOVERY_S_MAX
     for number in count():
         # Each attempt uses a new resource, because an earlier attempt may have been granted without a reply.
         lock = {"resource": f"alive-{node}-{number}", "timeout": 0 if accepts_quarantine else 1}
         event = await client.exchange(node, path, "alive", body | lock if path == "/lock/acquire" else body)
         if event.outcome == "ok" or (accepts_quarantine and event.code == "lock_quarantine"):
-            return True
+            return event
         if event.completed_ms > ends_ms:
             break
         await asyncio.sleep(_PAUSE_S)
-    return False
+    return None

@@ -301,8 +301,8 @@ CASES |= {
 }
 
 
-def loss_report(generation):
-    return event("operator", LOSS_REPORT, "", (900, 900), generation=generation, is_certain=True, detail="")
+def loss_report(generation, *, is_certain=True):
+    return event("operator", LOSS_REPORT, "", (900, 900), generation=generation, is_certain=is_certain, detail="")
 
 
 def entered_twice(name, *events):
@@ -339,6 +339,12 @@ CASES |= {
         LOSS,
         [h.put(2 * COUNTER + 1, (0, 1)), h.put(3 * COUNTER + 1, (20, 30)), loss_report(3)],
         [loss_report(2)],
+    ),
+    "missing tick, loss": Case(
+        checkers.every_tick_comes,
+        later(LOSS, 100),
+        [extra_tick("a")[0], consume("a@6000", (1000, 1001))],
+        extra_tick("b"),
     ),
     "too many holders, release without a response and a loss": Case(
         checkers.beliefs_fit_the_limit,
@@ -381,6 +387,12 @@ def test_consume_excuses_as_many_attempts_as_it_could_take(excuse, most):
     unobserved = replace(excuse[0], values=excuse[0].values | {"max": most})
     messages = [one for number in range(20) for one in second_attempt(f"m{number}")]
     assert len(checkers.every_attempt_was_observed([unobserved, *excuse[1:], *messages])) == 20 - most
+
+
+def test_uncertain_loss_report_does_not_hide_a_false_certain_one():
+    uncertain, certain = loss_report(2, is_certain=False), loss_report(3)
+    found = checkers.no_loss_is_reported_without_a_loss([uncertain, certain])
+    assert [violation.events for violation in found] == [(certain,)]
 
 
 def test_early_consume_is_kept_for_the_attempt_that_only_it_can_explain():

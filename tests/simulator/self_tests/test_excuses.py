@@ -7,9 +7,10 @@ from tests.chaos.histories import event, loss
 from tests.chaos.history import NEMESIS, Event
 from tests.simulator import checkers
 from tests.simulator.clients.key_slots import SLOTS_MAX, only_running_jobs_hold_key_slots
-from tests.simulator.faults import a_lagging_replica_in_sync_takes_over, redis_goes_back_in_time
+from tests.simulator.faults import a_lagging_replica_in_sync_takes_over, redis_goes_back_in_time, redis_restarts
 from tests.simulator.leaks import find_leaks
 from tests.simulator.operator_changes import REMOVING_FAULTS
+from tests.simulator.recovery import QUARANTINE
 from tests.simulator.system.node import RESTART
 from tests.simulator.timed import TimedCluster, on_virtual_time
 
@@ -68,6 +69,12 @@ def same_version(name: str, *times_ms: float) -> list[Event]:
     return [event("writer", "put", name, (at, at + 1), version=7) for at in times_ms]
 
 
+def quarantine(left_ms: int, lease_ms: int = 3_000) -> list[Event]:
+    """The crash alone does not explain it."""
+    probe = event("alive", QUARANTINE, "n1", (900, 900), left_ms=left_ms, lease_ms=lease_ms)
+    return [*fault("node_crashes", generations=1), probe]
+
+
 FAULTS = {
     "loss": [loss((22, 25))],
     "jump": fault("jump", clock_steps="forwards", ends_leases=True),
@@ -114,6 +121,19 @@ for cause, acquire in _OTHER_ACQUIRES.items():
 ROLLBACK = event("", NEMESIS, redis_goes_back_in_time.__name__, (100, 3_000), loses=True, generations=1)
 KILLS = [restart(node, 500, was_killed=True) for node in ("n1", "n2", "n3")]
 CASES |= {
+    "lasting quarantine, loss": Case(checkers.check_history, FAULTS["loss"], quarantine(71_400), quarantine(80_000)),
+    "lasting quarantine, long lease and a restart of Redis": Case(
+        checkers.check_history,
+        fault(redis_restarts.__name__),
+        quarantine(622_200, lease_ms=600_000),
+        quarantine(700_000, lease_ms=600_000),
+    ),
+    "job not done, loss": Case(
+        checkers.every_job_is_done,
+        later(FAULTS["loss"], 100),
+        [event("program", "job_sent", "jobs", (0, 1), data="a")],
+        two_results("b"),
+    ),
     "too many of a key, loss": Case(
         only_running_jobs_hold_key_slots, FAULTS["loss"], blocked_key("a"), blocked_key("b", SLOTS_MAX + 1)
     ),
