@@ -30,7 +30,8 @@ COMPOSE = "docker compose -f docker/docker-compose.yml"
 UP = f"{COMPOSE} up -d --wait"
 NODES = ("n1", "n2", "n3")
 ON_HOST = "--url http://127.0.0.1:8002"
-REMOVE_IMAGE_AND_BACKUPS = "docker image rm --force --no-prune simpul:test; docker volume rm -f simpul-test_backups"
+REMOVE_BACKUPS = "docker volume rm -f simpul-test_backups"
+REMOVE_IMAGE_AND_BACKUPS = f"docker image rm --force --no-prune simpul:test; {REMOVE_BACKUPS}"
 BACK_UP = example("docs/operate/backup.md", "compose/back-up").strip()
 RESTORE = example("docs/operate/backup.md", "compose/restore-redis").strip()
 ADOPT = example("docs/operate/nodes.md", "n1 simpul adopt")
@@ -273,6 +274,7 @@ def test_restore_brings_back_a_lost_volume_of_redis(checkout: Checkout) -> None:
 
 def test_lost_majority_keeps_jobs_and_keys_and_a_restore_of_protected_asks_for_adopt(checkout: Checkout) -> None:
     replace_nodes = example("docs/operate/nodes.md", "compose stop")
+    checkout.run(REMOVE_BACKUPS)  # `protected` stays at the first loss, which may be that of an earlier test
     add_job("majority", "majority-saved")
     checkout.run(f"{COMPOSE} exec -T n1 simpul keys create survivor --allow cluster:read")
     old_id = call("n1", "/access/export")["cluster_id"]
