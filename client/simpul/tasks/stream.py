@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from contextlib import suppress
 from typing import Any, Literal, NamedTuple, cast
 
 import msgspec
@@ -43,38 +45,40 @@ class StreamReader:
         self._next_poll_at = 0.0
         self._worker_check = WorkerCheck(source, job_id, "stream")
 
-    def next_items(self) -> Flow[list[StreamItem]]:
-        """Repeats `read` until there are items, or the job is done."""
-        items = None
-        while items is None:
-            items = yield from self.read(CONSUME_WAIT_S_MAX)
-        return items
+    def next_items(
+        self, poll_s: float = CONSUME_WAIT_S_MAX, after_empty_poll: Callable[[str], Flow[None]] | None = None
+    ) -> Flow[list[StreamItem]]:
+        """Returns no items once the job is done. Raises what `jobs.result` raises for any other end.
 
-    def read(self, wait_s: float) -> Flow[list[StreamItem] | None]:
-        """Polls once. Returns None if nothing has come yet, and no items once the job is done.
-
-        Raises what `jobs.result` raises for any other end.
+        `after_empty_poll` gets the job's state.
         """
-        if self._has_ended:
-            state = yield from self._read_state()
-            if state == "done":  # otherwise a redrive or a rerun has come in between
-                return []
-        page = yield from self._poll(wait_s)
-        self._has_ended = page.end is not None
-        if page.items:
-            self._after = page.items[-1].id
-            return [StreamItem(item.id, cast(_Kind, item.kind), item.step, decode(item.value)) for item in page.items]
-        if not self._after and not self._has_ended:
-            state = yield from self.probe_state()
-            yield from self._worker_check.after_poll(state)
-        return None
+        while True:
+            if self._has_ended:
+                state = yield from self._read_state()
+                if state == "done":  # otherwise a redrive or a rerun has come in between
+                    return []
+            page = yield from self._poll(poll_s)
+            self._has_ended = page.end is not None
+            if page.items:
+                self._after = page.items[-1].id
+                return [
+                    StreamItem(item.id, cast(_Kind, item.kind), item.step, decode(item.value)) for item in page.items
+                ]
+            if not self._has_ended:
+                yield from self._check_silent_job(after_empty_poll)
 
-    def probe_state(self) -> Flow[str]:
-        """The job's state, or "unknown". The next poll returns the items of an ended job, or a lasting error."""
-        try:
-            return (yield from self._read_state())
-        except SimpulError:
-            return "unknown"
+    def _check_silent_job(self, after_empty_poll: Callable[[str], Flow[None]] | None) -> Flow[None]:
+        may_lack_worker = not self._after
+        if not may_lack_worker and after_empty_poll is None:
+            return
+        state = "unknown"
+        with suppress(SimpulError):  # the next poll raises a lasting error
+            status = yield from jobs.status(self._source, self._job_id)
+            state = status.state
+        if may_lack_worker:
+            yield from self._worker_check.after_poll(state)
+        if after_empty_poll is not None:
+            yield from after_empty_poll(state)
 
     def _poll(self, wait_s: float) -> Flow[StreamPage]:
         if (pause_s := self._next_poll_at - steady_s()) > 0:

@@ -51,12 +51,7 @@ def wait_for_items(source: Source, job_id: str, reader: StreamReader) -> Flow[li
         return (yield from reader.next_items())
     waiting_job = _WaitingJob(run.attempt, source, job_id)
     try:
-        while True:
-            items = yield from reader.read(_UNSTARTED_S)
-            if items is not None:
-                return items
-            state = yield from reader.probe_state()
-            yield from waiting_job.after_poll(state)
+        return (yield from reader.next_items(_UNSTARTED_S, waiting_job.after_poll))
     finally:
         run.attempt.report_wait(None)
 
@@ -76,7 +71,9 @@ class _WaitingJob:
         if state != "waiting":
             return
         yield from _report_waiter(self._source, self._job_id)
-        if self._unchecked_key is not None:
+        if self._unchecked_key is None:
+            return
+        with suppress(SimpulError):  # this only serves a warning, and the next poll raises a lasting error
             body = yield from jobs.finding(self._source, self._job_id, 0)
             if found(body, None).message.key == self._unchecked_key:
                 self._attempt.warn_once(_SAME_KEY, self._job_id, self._unchecked_key)
