@@ -296,6 +296,21 @@ for (const [resource, concurrency, key, warning] of [
   });
 }
 
+test("a job that reads a stream probes without step results, and reads on if the probe fails", async (t) => {
+  const item = { id: "40-1.1", kind: "value", step: null, value: "a" };
+  const pages = [{ items: [] }, { items: [item] }];
+  const received = gate();
+  const handle = ({ topic }) =>
+    sp.job(topic, "writer").stream({ after: "1-1.1" }).next().then(received.open, received.open);
+  const { sp, sent } = await mockWorker(t, handle, {
+    "/queue/read-stream": () => [200, pages.shift()],
+    "/queue/find": () => refusal(500, "internal"),
+  });
+  const { value } = await received.opened;
+  assert.deepEqual([value, (await sent("/queue/find")).body.step_results], [item, false]);
+  await sent("/queue/ack");
+});
+
 test("a cleanup reads the stream of a job that waits for the key of its job's parent", async (t) => {
   const { sp, tasks, events } = await durable(t, () => {}, {
     order: () => currentJob().child("pay", payments.call("pay", [])),

@@ -70,8 +70,10 @@ export class StreamReader {
         const page = await this.poll(ownTopicWait ? CHECK_EVERY_MS : LONG_POLL_MS);
         if (page.items.length > 0 || page.end) return page;
         if (ownTopicWait) {
-          const found = await transport.post("/queue/find", { topic, id }, { signal });
-          ownTopicWait.warnIfBlocked(found, transport.log);
+          const request = { topic, id, step_results: false };
+          // This only serves a warning. The next poll throws a lasting error, or the signal's reason.
+          const found = await transport.post("/queue/find", request, { signal }).catch(() => undefined);
+          if (found) ownTopicWait.warnIfBlocked(found, transport.log);
         }
         await this.reportWaiter();
       }
