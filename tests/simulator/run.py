@@ -5,7 +5,7 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from simpul_server.decisions.generations.core.cause import Cause
-from tests.chaos.history import NEMESIS, History, Violation, select
+from tests.chaos.history import NEMESIS, Violation, select
 from tests.chaos.recorder import Recorder
 from tests.chaos.run_context import RunContext
 from tests.chaos.workload import run_workload
@@ -19,8 +19,9 @@ from tests.simulator.pace import Pace
 from tests.simulator.plan import Plan, ScheduledFault, Spec, plan
 from tests.simulator.recovery import probe_recovery
 from tests.simulator.story import format_story
-from tests.simulator.system.node import PORT, RESTART
+from tests.simulator.system.node import PORT, RESTART, STARTS_AGAIN
 from tests.simulator.system.world import MS, Stuck
+from tests.simulator.trace import Trace
 
 TAIL_S = 0.5
 """How long the clients keep running after the last fault."""
@@ -76,7 +77,7 @@ def simulate(cluster: Cluster, spec: Spec) -> RunResult:
     except Stuck as stuck:
         leaks, defects = [], [str(stuck)]
     jumps = [fault for fault in select(recorder.history, NEMESIS) if fault.values.get("clock_steps")]
-    if jumps and _was_jump_unprotected(cluster, recorder.history):
+    if jumps and was_jump_unprotected(cluster.world.trace):
         recorder.fault("an unprotected jump", jumps[0].invoked_ms, ends_leases=True, generations=0)
     history, client_rate = recorder.history, planned.conditions.client_rate
     defects += [defect for machine in cluster.network.machines.values() for defect in machine.defects]
@@ -97,17 +98,27 @@ def simulate(cluster: Cluster, spec: Spec) -> RunResult:
     )
 
 
-def _was_jump_unprotected(cluster: Cluster, history: History) -> bool:
+def was_jump_unprotected(trace: Trace) -> bool:
     """Whether a node was missing at a jump of the clock of Redis, or a new process became the leader.
 
     Such a leader may have no earlier reading of the clock. See docs/failures.md#a-jump-of-the-clock-of-redis.
     """
-    restarted = {event.target for event in select(history, RESTART)}
-    logs = [(event.who, str(event.what)) for event in cluster.world.trace.events if event.kind == "log"]
+    logs = [str(event.what) for event in trace.events if event.kind == "log"]
+    if any("could not be restored" in line for line in logs):
+        return True
     jump_prefix = Cause("", is_only_clock_jump=True).text
-    has_restored = any(jump_prefix in line for _, line in logs)
-    has_new_leader = any(node in restarted and "became leader" in line for node, line in logs)
-    return any("could not be restored" in line for _, line in logs) or (has_new_leader and not has_restored)
+    has_restored = any(jump_prefix in line for line in logs)
+    return _was_new_process_elected(trace) and not has_restored
+
+
+def _was_new_process_elected(trace: Trace) -> bool:
+    restarted = set()
+    for event in trace.events:
+        if event.what == STARTS_AGAIN:
+            restarted.add(event.who)
+        elif event.kind == "log" and event.who in restarted and "became leader" in str(event.what):
+            return True
+    return False
 
 
 def _run_context(cluster: Cluster, recorder: Recorder, seed: int = 0, **details: Any) -> RunContext:

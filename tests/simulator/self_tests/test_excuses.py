@@ -5,13 +5,14 @@ import pytest
 from tests.chaos.excuse_cases import Case, later
 from tests.chaos.histories import event, loss
 from tests.chaos.history import NEMESIS, Event
-from tests.simulator import checkers
+from tests.simulator import checkers, trace
 from tests.simulator.clients.key_slots import SLOTS_MAX, only_running_jobs_hold_key_slots
 from tests.simulator.faults import a_lagging_replica_in_sync_takes_over, redis_goes_back_in_time, redis_restarts
 from tests.simulator.leaks import find_leaks
 from tests.simulator.operator_changes import REMOVING_FAULTS
 from tests.simulator.recovery import QUARANTINE
-from tests.simulator.system.node import RESTART
+from tests.simulator.run import was_jump_unprotected
+from tests.simulator.system.node import RESTART, STARTS_AGAIN
 from tests.simulator.timed import TimedCluster, on_virtual_time
 
 
@@ -161,6 +162,32 @@ CASES |= {
 @pytest.mark.parametrize("case", CASES.values(), ids=CASES)
 def test_excuse_does_not_hide_a_planted_violation(case: Case) -> None:
     case.check()
+
+
+NEW_PROCESS = trace.Event(0, "fault", "n1", STARTS_AGAIN)
+ELECTION = trace.Event(0, "log", "n1", "n1 became leader of term 2")
+RESTORATION = trace.Event(0, "log", "n1", "clock jump: the clock of Redis went ahead by 5.0 s")
+MISSING_NODE = trace.Event(0, "log", "n1", "the holds of n2 could not be restored")
+JUMPS = {
+    "complete restoration": ([RESTORATION, MISSING_NODE], [RESTORATION]),
+    "new leader restores the holds": ([NEW_PROCESS, ELECTION], [NEW_PROCESS, ELECTION, RESTORATION]),
+    "restart of a follower": ([NEW_PROCESS, ELECTION], [NEW_PROCESS._replace(who="n2"), ELECTION]),
+    "restart of a former leader": ([ELECTION, NEW_PROCESS, ELECTION], [ELECTION, NEW_PROCESS]),
+}
+
+
+@pytest.mark.parametrize(("excused", "planted"), JUMPS.values(), ids=JUMPS)
+def test_jump_excuses_a_lost_lock_only_with_a_missing_node_or_a_new_process_as_leader(
+    excused: list[trace.Event], planted: list[trace.Event]
+) -> None:
+    def is_reported(events: list[trace.Event]) -> bool:
+        recorded = trace.Trace()
+        recorded.events = events
+        jump = fault("jump", clock_steps="forwards", ends_leases=was_jump_unprotected(recorded))
+        return bool(checkers.lost_locks_have_a_reason([*jump, *lost_lock("a")]))
+
+    assert not is_reported(excused)
+    assert is_reported(planted)
 
 
 @pytest.mark.slow

@@ -27,6 +27,8 @@ def url_of(machine: Machine) -> str:
     return f"http://{machine.host}:{PORT}"
 
 
+STARTS_AGAIN = "starts again"
+"""The text of a restart in the trace."""
 RESTART = "restart"
 """The operation of an event that records a node's restart. The event's target is the node.
 
@@ -144,7 +146,7 @@ class Node:
         """Start a new process, unless the node is running."""
         if self.is_running:
             return
-        self.machine.world.note("fault", self.name, "starts again")
+        self.machine.world.note("fault", self.name, STARTS_AGAIN)
         self.machine.begin_process()
         if self.on_restart is not None:
             member = self.context.member
