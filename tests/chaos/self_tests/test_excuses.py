@@ -389,6 +389,24 @@ def test_consume_excuses_as_many_attempts_as_it_could_take(excuse, most):
     assert len(checkers.every_attempt_was_observed([unobserved, *excuse[1:], *messages])) == 20 - most
 
 
+def overlapping(*events):
+    return [replace(one, values=one.values | {"overlaps": True}) for one in events]
+
+
+OVERLAPS = {
+    "semaphore": ([h.take("a", (0, 5), 1, 2), h.take("a", (1, 6), 1, 2)], h.take("b", (10, 11), 2, 2)),
+    "re-entrant lock": ([h.enter("a", (0, 5), 1, 1), h.enter("a", (1, 6), 1, 3)], h.enter("b", (10, 11), 2, 1)),
+}
+
+
+@pytest.mark.parametrize(("excused", "rival"), OVERLAPS.values(), ids=OVERLAPS)
+def test_overlapping_requests_of_an_owner_do_not_hide_a_holder_beyond_the_limit(excused, rival):
+    assert checkers.violations(excused)
+    assert not checkers.violations(overlapping(*excused))
+    assert rule("too many holders")([*overlapping(*excused), rival])
+    assert rule("too many holders")(overlapping(*excused, rival))
+
+
 def test_uncertain_loss_report_does_not_hide_a_false_certain_one():
     uncertain, certain = loss_report(2, is_certain=False), loss_report(3)
     found = checkers.no_loss_is_reported_without_a_loss([uncertain, certain])
