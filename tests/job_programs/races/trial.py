@@ -19,6 +19,7 @@ from tests.harness.support import DEADLINE_S, ROOT, wait_until
 from tests.job_programs.races.oracle import Expected, expected_of
 from tests.job_programs.races.pitfalls import check_warnings
 from tests.job_programs.races.program import Program, signal_fields
+from tests.job_programs.races.stored_steps import check_stored_steps
 
 HOUR_MS = 3_600_000
 COMMANDS = {
@@ -86,7 +87,7 @@ class Trial:
         return {step["name"]: round((step["at_ms"] - found["message"]["ts"] * 1000) / HOUR_MS) for step in steps}
 
     def check(self, program: Program, *, has_outages: bool = False) -> Expected:
-        """With outages, the job runs only long after its events. Then its runs need only agree with each other."""
+        """With outages, the job runs only long after its events. Then other branches may win its races."""
         expected = expected_of(program)
         hours = {*program.signals.values(), *range(0, _HOURS_MAX, _OUTAGE_HOURS)}
         logged_before = len(self.log.read_text())
@@ -106,8 +107,7 @@ class Trial:
                 break
         found, stored = self.find(), self.stored_steps()
         assert (found["state"], found["attempts"]) == ("done", 1), found
-        if not has_outages:
-            assert expected.allows(stored), f"stored {stored}, expected {expected.steps}"
+        check_stored_steps(program, expected, stored, has_outages=has_outages)
         self.check_order_of_outcomes()
         check_warnings(program, self.log.read_text()[logged_before:])
         return expected
