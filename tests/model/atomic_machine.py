@@ -218,6 +218,8 @@ class AtomicMachine(World):
         for one in delivered:
             assert one.id in ready
             message = self.topics[topic][one.id]
+            is_last = topic != "out" and message.attempt == DELIVERIES_MAX - 1
+            assert not is_last or len(delivered) == 1, f"{one.id} must be delivered alone"
             message.attempt, message.receipt, message.ends = abs(one.attempt), one.receipt, self.now + visibility
             self.receipts.append((topic, one.receipt))
 
