@@ -187,7 +187,7 @@ def _check_repeats(node: HttpNode, answers: Answers) -> None:
     for name, asked in answers.items():
         if name.startswith(("repeat", "setting")):
             again = node.ok(asked["path"], **asked["body"])
-            assert _has_all(again, asked["answer"]), (name, again, asked["answer"])
+            assert has_all(again, asked["answer"]), (name, again, asked["answer"])
     chained = answers["ack and consume"]
     assert node.ok(chained["path"], **chained["body"])["next"]["messages"][0]["id"] == "next"
     for name, field in (("hold exclusive", "token"), ("hold upgraded", "token"), ("in flight", "id")):
@@ -285,7 +285,7 @@ def _check_queues(node: HttpNode, answers: Answers) -> None:
 def _check_durable_job(node: HttpNode, answers: Answers) -> None:
     if "durable job" not in answers:
         return
-    assert _has_all(
+    assert has_all(
         node.ok("/queue/find", topic="durable", id="j")["journal"], answers["durable job"]["answer"]["journal"]
     )
     node.ok("/queue/signal", topic="durable", id="j", name="approved", data=3)
@@ -310,8 +310,8 @@ def _check_cache(node: HttpNode, answers: Answers) -> None:
     assert node.ok("/cache/invalidate", prefix="{p}:")["invalidated"] == 2
 
 
-def _has_all(answer: Any, earlier: Any) -> bool:
+def has_all(answer: Any, earlier: Any) -> bool:
     """Whether an answer has all fields of an earlier one. A later release may add fields at any depth."""
     if isinstance(answer, dict) and isinstance(earlier, dict):
-        return all(name in answer and _has_all(answer[name], value) for name, value in earlier.items())
+        return all(name in answer and has_all(answer[name], value) for name, value in earlier.items())
     return bool(answer == earlier)

@@ -6,7 +6,6 @@ import os
 import shutil
 from contextlib import ExitStack
 from pathlib import Path
-from typing import Any
 
 import pytest
 from click.testing import CliRunner
@@ -16,6 +15,7 @@ from simpul.cli.main import cli
 from tests.harness.nodes.releases import COMMITS, LATEST, Release, commits_since
 from tests.harness.suite.release_tier import cases
 from tests.harness.support import NodeProcess, RedisServer, redis_server, running, wait_until, wait_until_serving
+from tests.upgrade.exports import assert_has_all, messages_of
 from tests.upgrade.stored_data import StoredData
 
 pytestmark = pytest.mark.slow
@@ -61,28 +61,6 @@ def _export(sp: Simpul, topic: str) -> str:
     return file.getvalue().decode()
 
 
-def _without_nulls(fields: dict[str, Any]) -> dict[str, Any]:
-    return {name: value for name, value in fields.items() if value is not None}
-
-
-def _messages(export: str) -> list[dict[str, Any]]:
-    """The messages without what an import changes on purpose: deliveries end, and batches are left behind."""
-    lines = [json.loads(line, object_hook=_without_nulls) for line in export.splitlines()]
-    messages = [line["message"] for line in lines if "message" in line]
-    for message in messages:
-        message.pop("in_batch", None)
-        if message.pop("cancelling", False) or message.pop("follows_batch", False):
-            message["state"] = "dead"
-        elif message["state"] == "inflight":
-            message["state"] = "ready"
-    return sorted(messages, key=lambda message: message["id"])
-
-
-def _assert_has_all(export: str, earlier_export: str) -> None:
-    for message, earlier in zip(_messages(export), _messages(earlier_export), strict=True):
-        assert {field: message.get(field) for field in earlier} == earlier
-
-
 @pytest.mark.parametrize(
     ("commit", "version"),
     [
@@ -104,11 +82,11 @@ def test_topic_export_of_each_format_is_imported_whole(
             receipt = old.ok("/queue/consume", topic="any")["receipt"]
             old.ok("/queue/suspend", topic="any", receipt=receipt, name="any", kind="wait", **wait)
         exports = _export_topics(release, old)
-    assert any(f'"simpul_export":{version}' in export and _messages(export) for export in exports.values())
+    assert any(f'"simpul_export":{version}' in export and messages_of(export) for export in exports.values())
     with running([NodeProcess(tmp_path / "new", server.url, CLUSTER_NAME="new")]) as (node,), Simpul(node.url) as sp:
         for topic, export in exports.items():
             sp.topic(topic).import_from(io.BytesIO(export.encode()))
-            _assert_has_all(_export(sp, topic), export)
+            assert_has_all(_export(sp, topic), export)
 
 
 @pytest.mark.needs_server("redis-7")
@@ -139,7 +117,7 @@ def test_backup_of_a_release_is_restored_into_a_new_cluster(
         wait_until_serving(node)
         sp = stack.enter_context(Simpul(node.url))
         for topic, export in exports.items():
-            _assert_has_all(_export(sp, topic), export)
+            assert_has_all(_export(sp, topic), export)
         assert node.ok("/cache/get", key="plain")["value"] == {"n": "ä"}
         imported = CliRunner().invoke(cli, ["cluster", "import", str(backup / "cluster.json"), "--url", node.url])
         assert imported.exit_code == 0, imported.output

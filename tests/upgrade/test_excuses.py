@@ -1,0 +1,64 @@
+"""Each excuse of the upgrade checks still flags a violation that is planted beside it."""
+
+import json
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from tests.cluster.upgrade_load import Load
+from tests.harness.network.scripted_server import ScriptedServer, json_response
+from tests.harness.nodes.releases import commits_since
+from tests.upgrade.contents import has_all
+from tests.upgrade.exports import assert_has_all
+from tests.upgrade.stored_data import StoredData
+
+
+@pytest.mark.parametrize("planted", [{}, {"token": 8, "meta": None}, {"token": 7}], ids=str)
+def test_added_field_does_not_hide_a_changed_or_missing_one(planted: dict[str, Any]) -> None:
+    hold = {"token": 7, "meta": None}
+    assert has_all({"hold": hold | {"added": 1}}, {"hold": hold})
+    assert not has_all({"hold": planted | {"added": 1}}, {"hold": hold})
+
+
+def export(fields: dict[str, Any]) -> str:
+    return json.dumps({"message": {"id": "a", "state": "ready", "data": {"coupon": None}} | fields})
+
+
+IMPORTS = {
+    "added field": ({}, {"added": 1}, {"data": 2}),
+    "omitted null": ({"steps": [{"name": "a", "until_ms": None}]}, {"steps": [{"name": "a"}]}, {"data": {}}),
+    "delivery": ({"state": "inflight"}, {}, {"state": "dead"}),
+    "cancelled delivery": ({"state": "inflight", "cancelling": True}, {"state": "dead"}, {"state": "ready"}),
+    "member of a batch": ({"in_batch": True}, {}, {"state": "dead"}),
+    "final message of a batch": ({"state": "waiting", "follows_batch": True}, {"state": "dead"}, {"state": "ready"}),
+}
+
+
+@pytest.mark.parametrize(("earlier", "excused", "planted"), IMPORTS.values(), ids=IMPORTS)
+def test_intended_change_of_an_import_does_not_hide_another(
+    earlier: dict[str, Any], excused: dict[str, Any], planted: dict[str, Any]
+) -> None:
+    assert_has_all(export(excused), export(earlier))
+    with pytest.raises(AssertionError):
+        assert_has_all(export(excused | planted), export(earlier))
+
+
+@pytest.mark.parametrize(("code", "wait_ms"), [("node_stopping", 0), ("script_absent", 500)])
+def test_stopping_node_excuses_only_its_refusal_of_a_waiting_request(code: str, wait_ms: int) -> None:
+    def consume(refusal: str, wait_ms: int) -> None:
+        responses = iter([json_response({"code": refusal}, status=503), json_response({})])
+        with ScriptedServer(lambda _: next(responses)) as server:
+            node: Any = SimpleNamespace(port=server.port)
+            Load([node]).ask("/queue/consume", wait_ms=wait_ms)
+
+    consume("node_stopping", 500)
+    with pytest.raises(AssertionError, match=code):
+        consume(code, wait_ms)
+
+
+def test_only_old_fixtures_lack_the_answers_without_which_checks_are_skipped(tmp_path: Path) -> None:
+    for commit in commits_since("0.7.0"):
+        answers = StoredData(commit, tmp_path / commit).answers
+        assert answers.keys() >= {"key", "durable job", "running job", "running child"}, commit
