@@ -315,6 +315,8 @@ def test_network_cluster_is_backed_up_and_restored_without_its_compose_files(che
     checkout.run(BACK_UP)
     assert '"reader"' in (checkout.folder / "backup/cluster.json").read_text()
     assert "adopt" not in checkout.run(f"{RESTORE} 2>&1")
+    probe = "docker exec simpul-test-n1-1 python3 /opt/simpul/healthcheck.py >&2"
+    wait_until(lambda: checkout.run(f"if {probe}; then echo ready; fi"), "a node on the restored Redis", HANG_S)
 
 
 def test_network_health_check_works_in_an_older_image_without_the_script(checkout: Checkout) -> None:
