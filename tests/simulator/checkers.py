@@ -47,6 +47,7 @@ _REPLACING_FAULTS = {
     )
 }
 """These faults replace the process of Redis. They lose no data, but the nodes may be unable to prove that."""
+INTERRUPTED_JUMP = "a jump whose leader failed"
 
 
 def check_history(history: Sequence[Event]) -> list[Violation]:
@@ -204,7 +205,8 @@ def lasting_quarantines_have_a_reason(history: Sequence[Event]) -> list[Violatio
 
     See docs/failures.md#what-a-silent-node-costs.
     """
-    has_cause = bool(losses(history)) or any(fault.target in _REPLACING_FAULTS for fault in select(history, NEMESIS))
+    causes = {*_REPLACING_FAULTS, INTERRUPTED_JUMP}
+    has_cause = bool(losses(history)) or any(fault.target in causes for fault in select(history, NEMESIS))
     found = []
     for event in select(history, QUARANTINE):
         announced_ms = min(length for length in ANNOUNCEMENTS_MS if length >= event.values["lease_ms"])

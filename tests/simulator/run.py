@@ -10,7 +10,7 @@ from tests.chaos.recorder import Recorder
 from tests.chaos.run_context import RunContext
 from tests.chaos.workload import run_workload
 from tests.chaos.world import DELEGATION_MS
-from tests.simulator.checkers import check_history
+from tests.simulator.checkers import INTERRUPTED_JUMP, check_history
 from tests.simulator.cluster import Cluster
 from tests.simulator.faults import VICTIM
 from tests.simulator.injection_points import HELD_US
@@ -79,6 +79,8 @@ def simulate(cluster: Cluster, spec: Spec) -> RunResult:
     jumps = [fault for fault in select(recorder.history, NEMESIS) if fault.values.get("clock_steps")]
     if jumps and was_jump_unprotected(cluster.world.trace):
         recorder.fault("an unprotected jump", jumps[0].invoked_ms, ends_leases=True, generations=0)
+    if jumps and was_jump_interrupted(cluster.world.trace):
+        recorder.fault(INTERRUPTED_JUMP, jumps[0].invoked_ms, generations=0)
     history, client_rate = recorder.history, planned.conditions.client_rate
     defects += [defect for machine in cluster.network.machines.values() for defect in machine.defects]
     violations = [*check_history(history), *leaks]
@@ -109,6 +111,12 @@ def was_jump_unprotected(trace: Trace) -> bool:
     jump_prefix = Cause("", is_only_clock_jump=True).text
     has_restored = any(jump_prefix in line for line in logs)
     return _was_new_process_elected(trace) and not has_restored
+
+
+def was_jump_interrupted(trace: Trace) -> bool:
+    """In a run with a jump of the clock: whether a leader has failed before it installed the fence of a generation."""
+    logs = (str(event.what) for event in trace.events if event.kind == "log")
+    return any("had not received the last generation" in line for line in logs)
 
 
 def _was_new_process_elected(trace: Trace) -> bool:

@@ -5,13 +5,14 @@ import pytest
 from tests.chaos.excuse_cases import Case, later
 from tests.chaos.histories import event, loss
 from tests.chaos.history import NEMESIS, Event
+from tests.cluster.lock_requests import acquire
 from tests.simulator import checkers, trace
 from tests.simulator.clients.key_slots import SLOTS_MAX, only_running_jobs_hold_key_slots
 from tests.simulator.faults import a_lagging_replica_in_sync_takes_over, redis_goes_back_in_time, redis_restarts
 from tests.simulator.leaks import find_leaks
 from tests.simulator.operator_changes import REMOVING_FAULTS
 from tests.simulator.recovery import QUARANTINE
-from tests.simulator.run import was_jump_unprotected
+from tests.simulator.run import was_jump_interrupted, was_jump_unprotected
 from tests.simulator.system.node import RESTART, STARTS_AGAIN
 from tests.simulator.timed import TimedCluster, on_virtual_time
 
@@ -116,8 +117,8 @@ _OTHER_ACQUIRES = {
     "acquire without a response": event("a", "acquire", "other", (0, 10), "unknown"),
     "several locks": event("a", "acquire", "other", (100, 200), "refused"),
 }
-for cause, acquire in _OTHER_ACQUIRES.items():
-    CASES[f"victim, {cause}"] = Case(checkers.deadlock_victims_hold_a_lock, [acquire], victim("a"), victim("b"))
+for cause, request in _OTHER_ACQUIRES.items():
+    CASES[f"victim, {cause}"] = Case(checkers.deadlock_victims_hold_a_lock, [request], victim("a"), victim("b"))
 
 ROLLBACK = event("", NEMESIS, redis_goes_back_in_time.__name__, (100, 3_000), loses=True, generations=1)
 KILLS = [restart(node, 500, was_killed=True) for node in ("n1", "n2", "n3")]
@@ -128,6 +129,9 @@ CASES |= {
         fault(redis_restarts.__name__),
         quarantine(622_200, lease_ms=600_000),
         quarantine(700_000, lease_ms=600_000),
+    ),
+    "lasting quarantine, interrupted jump": Case(
+        checkers.check_history, fault(checkers.INTERRUPTED_JUMP), quarantine(71_400), quarantine(80_000)
     ),
     "job not done, loss": Case(
         checkers.every_job_is_done,
@@ -188,6 +192,31 @@ def test_jump_excuses_a_lost_lock_only_with_a_missing_node_or_a_new_process_as_l
 
     assert not is_reported(excused)
     assert is_reported(planted)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_interrupted", [True, False])
+@on_virtual_time
+def test_jump_excuses_a_quarantine_only_if_its_leader_fails_before_the_fence(
+    cluster: TimedCluster, is_interrupted: bool
+) -> None:
+    simulated = cluster._cluster
+    leader, *_ = cluster.leader_and_followers()
+    cluster.pass_time(2)
+    machine = leader.node.context.member.machine
+    generation = machine.state.generation
+    simulated.redis.machine.clocks.set_wall(30)
+    simulated.run_until(lambda: machine.state.generation > generation, "the generation of the jump")
+    if not is_interrupted:
+        cluster.pass_time(2)
+    for node in simulated.nodes:
+        node.crash()
+    for node in simulated.nodes:
+        node.restart()
+    cluster.pass_time(10)
+
+    assert acquire(leader, "resource", "owner").get("code") == ("lock_quarantine" if is_interrupted else None)
+    assert was_jump_interrupted(simulated.world.trace) == is_interrupted
 
 
 @pytest.mark.slow
