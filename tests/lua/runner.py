@@ -315,6 +315,8 @@ def deliveries_of(fields: list[Any]) -> list[Delivered]:
 
 
 _KEYS = Keys("test")
+_CLAIMS_MAX = 100
+"""Far more claims in a row than a waiter needs: it is notified for each of its locks, and has at most 16."""
 _ADDED_BY_NODES = {"fence", "fingerprint", "channel", "wake_channel", "latest_ms"}
 
 
@@ -438,6 +440,7 @@ class Runner:
     def claim_locks(self) -> None:
         """Let every notified waiter claim its locks, as its node would."""
         waits, self._waits = self._waits, {}
+        claims = dict.fromkeys(waits, 0)
         while True:
             notices = self.redis.hgetall(self.key("granted"))
             notified = {field.split(b" ")[0] for field, notice in notices.items() if notice.endswith(b" ")}
@@ -445,7 +448,12 @@ class Runner:
                 break
             for waiter in [waiter for waiter in waits if waiter in notified]:
                 first, more, args = waits[waiter]
-                self.call("lock.wait", first, more_keys=more, **args)
+                reply = self.call("lock.wait", first, more_keys=more, **args)
+                claims[waiter] += 1
+                assert claims[waiter] < _CLAIMS_MAX, (
+                    f"Waiter {args['owner']!r} of lock {first!r} was notified {_CLAIMS_MAX} times in a row, and "
+                    f"lock.wait last replied {reply.code}. Check that the scripts remove its notice from `granted`."
+                )
         self._waits = waits
 
     def evalsha(self, script: LuaScript, keys: list[bytes], argv: list[Any]) -> list[Any]:
