@@ -5,7 +5,6 @@ import pytest
 from tests.chaos.excuse_cases import Case, later
 from tests.chaos.histories import event, loss
 from tests.chaos.history import NEMESIS, Event
-from tests.cluster.lock_requests import acquire
 from tests.simulator import checkers, trace
 from tests.simulator.clients.key_slots import SLOTS_MAX, only_running_jobs_hold_key_slots
 from tests.simulator.faults import a_lagging_replica_in_sync_takes_over, redis_goes_back_in_time, redis_restarts
@@ -215,7 +214,8 @@ def test_jump_excuses_a_quarantine_only_if_its_leader_fails_before_the_fence(
         node.restart()
     cluster.pass_time(10)
 
-    assert acquire(leader, "resource", "owner").get("code") == ("lock_quarantine" if is_interrupted else None)
+    response = leader.post("/lock/acquire", {"resource": "r", "owner": "alice", "timeout": 0})
+    assert response.json.get("code") == ("lock_quarantine" if is_interrupted else None)
     assert was_jump_interrupted(simulated.world.trace) == is_interrupted
 
 
