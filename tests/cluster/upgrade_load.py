@@ -103,6 +103,7 @@ class Load:
                 connection.close()
             if answer.status == 503 and (fields.get("timeout") or fields.get("wait_ms")) and b'"node_stopping"' in text:
                 self.retried["a wait at a node that stopped"] += 1
+                assert time.monotonic() < ends_at, "the nodes keep responding that they are stopping"
                 continue
             assert answer.status == 200, f"{path} at {port}: {answer.status} {text.decode()}"
             return dict(json.loads(text))
