@@ -339,6 +339,12 @@ def test_partial_head_counts_as_buffered_memory(strict: LoopNode) -> None:
         wait_until(lambda: any(one.held_bytes() > 15_000 for one in strict.connections()), "the node to count it")
 
 
+def waiting_requests(node: LoopNode) -> int:
+    """Unlike `parked`, this leaves out consumers whose script call is in flight."""
+    exchanges = [connection.cycle for connection in node.connections()]
+    return sum(1 for exchange in exchanges if exchange and exchange.on_disconnect)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "fields"),
@@ -349,18 +355,20 @@ def test_partial_head_counts_as_buffered_memory(strict: LoopNode) -> None:
 )
 def test_a_request_that_waits_keeps_only_its_fields(loop_node: LoopNode, path: str, fields: bytes) -> None:
     loop_node.post("/lock/acquire", {"resource": "lean", "owner": "a"})
-    context = loop_node.context
-    request = post(path, b"{%b%b}" % (fields, SHORT), b"X: " + b"x" * 15_000)
+    padding = b"x" * 15_000
+    request = post(path, b"{%b%b}" % (fields, SHORT), b"X: " + padding)
     with ExitStack() as stack:
         wires = [stack.enter_context(connected(loop_node.port)) for _ in range(50)]
         tracemalloc.start()
+        stack.callback(tracemalloc.stop)
         for wire in wires:
             wire.send(request)
-        wait_until(lambda: context.waiting_consumers.parked + context.waiting.parked == 50, "them to wait")
-        held_bytes, _ = tracemalloc.get_traced_memory()
-        tracemalloc.stop()
-    assert held_bytes < 50 * 28_000
-    wait_until(lambda: context.waiting_consumers.parked + context.waiting.parked == 0, "them to leave")
+        wait_until(lambda: waiting_requests(loop_node) == 50, "them to wait")
+        sizes = [trace.size for trace in tracemalloc.take_snapshot().traces]
+    assert sum(sizes) < 50 * 28_000
+    large_sizes = [size for size in sizes if size >= len(padding)]
+    assert len(large_sizes) < 25, "the process has a few buffers, but no head or body for each request"
+    wait_until(lambda: not parked(loop_node), "them to leave")
 
 
 @also_over_tls
