@@ -35,6 +35,10 @@ def _disconnect(request: web.BaseRequest) -> web.Response:
     return web.Response()
 
 
+def _may_wait(fields: dict[str, Any]) -> bool:
+    return bool(fields.get("wait_ms") or fields.get("timeout"))
+
+
 class Proxy:
     def __init__(self, scenario: Scenario, history: History, node_url: str, inject: Inject) -> None:
         self.exclusive = asyncio.Lock()
@@ -67,7 +71,7 @@ class Proxy:
 
     async def _handle(self, request: web.BaseRequest) -> web.Response:
         """A request goes on after its client has disconnected, so that its outcome is recorded. A wait for messages
-        does not: the node would deliver them to nobody."""
+        or locks does not: the node would give them to nobody."""
         port, body = request.get_extra_info("sockname")[1], await request.read()
         fields = json.loads(body) if body else dict(request.query)
         task = asyncio.create_task(self._respond(request, port, body, fields))
@@ -96,7 +100,7 @@ class Proxy:
             return web.Response(text=await self._run_step(fields["name"]))
         if any(fault.kind == "kill" and not fault.after_request for fault in faults):
             return _disconnect(request)  # the worker was killed before it sent this
-        if fields.get("wait_ms"):
+        if _may_wait(fields):
             self._polling.add(asyncio.current_task())
         try:
             response = await self._forward(request, body, fields)
@@ -149,9 +153,8 @@ class Proxy:
 
     async def _forward(self, request: web.BaseRequest, body: bytes, fields: dict[str, Any]) -> web.Response:
         headers = {name: value for name, value in request.headers.items() if name.lower() not in _HOP_HEADERS}
-        may_wait = fields.get("wait_ms") or fields.get("timeout")
         async with (
-            nullcontext() if may_wait else self.exclusive,
+            nullcontext() if _may_wait(fields) else self.exclusive,
             self._session.request(request.method, request.rel_url, data=body, headers=headers) as response,
         ):
             content = await response.read()
