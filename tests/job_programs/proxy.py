@@ -5,7 +5,7 @@ steps end. Each worker has its own port.
 import asyncio
 import json
 import math
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Awaitable, Callable
 from contextlib import nullcontext
 from functools import partial
@@ -54,6 +54,8 @@ class Proxy:
         self._tasks: set[asyncio.Task[web.Response]] = set()
         self._polling: set[asyncio.Task[Any] | None] = set()
         """Those that wait at the node."""
+        self._extension_locks = defaultdict[str, asyncio.Lock](asyncio.Lock)
+        """By receipt."""
 
     async def listen(self) -> int:
         """Opens another port."""
@@ -102,8 +104,9 @@ class Proxy:
             return _disconnect(request)  # the worker was killed before it sent this
         if _may_wait(fields):
             self._polling.add(asyncio.current_task())
+        forward = self._forward_extension if request.path == "/queue/extend" else self._forward
         try:
-            response = await self._forward(request, body, fields)
+            response = await forward(request, body, fields)
         except ClientConnectionError:  # the node has just closed an idle connection
             response = _disconnect(request)
         self._polling.discard(asyncio.current_task())
@@ -150,6 +153,14 @@ class Proxy:
             await asyncio.sleep(_SLOW_STEP_S)
         failures = step.get("failures", [])
         return failures[number] if number < len(failures) else "done"
+
+    async def _forward_extension(self, request: web.BaseRequest, body: bytes, fields: dict[str, Any]) -> web.Response:
+        """Drops a retry that has timed out behind an earlier extension. Workers retry within a fraction of the lease,
+        so on a slow machine their retries would queue up for `exclusive` faster than they are served."""
+        async with self._extension_locks[fields["receipt"]]:
+            if request.transport is None:
+                return _disconnect(request)
+            return await self._forward(request, body, fields)
 
     async def _forward(self, request: web.BaseRequest, body: bytes, fields: dict[str, Any]) -> web.Response:
         headers = {name: value for name, value in request.headers.items() if name.lower() not in _HOP_HEADERS}
