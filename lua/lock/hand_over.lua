@@ -20,11 +20,11 @@ if not begins_in_ms then
 end
 Memory.ignore_maxmemory(KEYS.tokens)
 local now_ms = Clock.now_ms()
-local notified, sooner_at = 0, nil
+local notified, recheck_at = 0, nil
 if begins_in_ms == 0 then
-  notified, sooner_at = Turns.hand_over(lock, now_ms, wake_channel)
+  notified, recheck_at = Turns.hand_over(lock, now_ms, wake_channel)
 end
-local ends_at = math.max(sooner_at or Hold.held_until(lock, now_ms), now_ms + begins_in_ms)
+local ends_at = math.max(recheck_at or Hold.held_until(lock, now_ms), now_ms + begins_in_ms)
 local waiting = redis.call("ZCARD", lock.waiters)
 if waiting > 0 then
   -- A turn that was announced just now ends early only if its node is gone. Other nodes notice that when they renew their

@@ -154,13 +154,13 @@ if not has_all_turns then
   -- A hand-over may give the request its turn at once, except in a quarantine.
   local blocked_until = {} -- by the number of each lock at which it is not the request's turn
   for number, lock in ipairs(locks) do
-    local _, sooner_at, has_turn
+    local _, recheck_at, has_turn -- recheck_at is set if the queue can advance before the last hold ends
     if begins_in_ms == 0 then
-      _, sooner_at, has_turn = Turns.hand_over(lock, now_ms, wake_channel, waiter)
+      _, recheck_at, has_turn = Turns.hand_over(lock, now_ms, wake_channel, waiter)
     end
     if not has_turn then
       local earliest_at = now_ms + math.max(begins_in_ms, 1)
-      blocked_until[number] = math.max(sooner_at or Hold.held_until(lock, now_ms), earliest_at)
+      blocked_until[number] = math.max(recheck_at or Hold.held_until(lock, now_ms), earliest_at)
     end
   end
 

@@ -46,14 +46,14 @@ function Turns.hand_over(lock, now_ms, wake_channel, requester)
   local state = Hold.state_of(lock, now_ms)
   local rank = 0 -- of the next request; all before it have a turn
   local notified, removed = 0, 0
-  local sooner_at
+  local recheck_at
   while state.mode ~= "exclusive" and rank < turns_max do
     local waiter = redis.call("ZRANGE", lock.waiters, rank, rank)[1]
     if not waiter then
       break
     end
     if notified == notified_max or removed == removed_max then
-      sooner_at = now_ms -- there is more to do: check again at once
+      recheck_at = now_ms -- there is more to do: check again at once
       break
     end
     -- If somebody deleted the record of a request, it counts as one of a session that does not exist, and is removed.
@@ -75,7 +75,7 @@ function Turns.hand_over(lock, now_ms, wake_channel, requester)
         has_room, room_at = Grant.try_make_room(lock, state, mode, permits + (state.reserved or 0), owner, now_ms)
       end
       if not has_room then
-        sooner_at = sooner_at or room_at
+        recheck_at = recheck_at or room_at
         break
       end
       if waiter == requester then
@@ -87,7 +87,7 @@ function Turns.hand_over(lock, now_ms, wake_channel, requester)
         WaitQueue.notify(lock, waiter, session, "", now_ms, wake_channel)
         notified = notified + 1
       end
-      sooner_at = math.min(sooner_at or ends_at, ends_at)
+      recheck_at = math.min(recheck_at or ends_at, ends_at)
       reserve_capacity(lock, state, mode, permits)
       rank = rank + 1
     end
@@ -95,7 +95,7 @@ function Turns.hand_over(lock, now_ms, wake_channel, requester)
   if removed > 0 then
     WaitQueue.forget_if_empty(lock)
   end
-  return notified, sooner_at, false
+  return notified, recheck_at, false
 end
 
 -- When the last node checks a lock again (see WaitQueue.next_check_field). Differences below the slack are ignored, so that small
@@ -131,10 +131,10 @@ function Turns.pass_on(lock, ended_mode, fence, wake_channel)
     return
   end
   local now_ms = Clock.now_ms()
-  local notified, sooner_at = Turns.hand_over(lock, now_ms, wake_channel)
-  local is_unfinished = sooner_at == now_ms
+  local notified, recheck_at = Turns.hand_over(lock, now_ms, wake_channel)
+  local is_unfinished = recheck_at == now_ms
   if is_unfinished or (notified == 0 and ended_mode ~= "semaphore") then
-    Turns.wake_if_sooner(lock, wake_channel, sooner_at or Hold.held_until(lock, now_ms))
+    Turns.wake_if_sooner(lock, wake_channel, recheck_at or Hold.held_until(lock, now_ms))
   end
 end
 

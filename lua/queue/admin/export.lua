@@ -40,7 +40,7 @@ local sets = {
 }
 
 -- The rank at which a page of a sorted set begins. If the last member has left, those with its score are shown again.
-local function start_in(set)
+local function start_in_set(set)
   if last == "" and part == "finished" then
     return redis.call("ZCOUNT", set, "-inf", "(" .. string.format("%.0f", Scores.finished_band))
   elseif last == "" then
@@ -53,8 +53,9 @@ local function start_in(set)
   return redis.call("ZCOUNT", set, "-inf", "(" .. place)
 end
 
--- The same in the list, whose head may have moved. Also returns whether the page begins there. If not, the next call searches for
--- the last member from that position, which is nearer the head.
+-- The index at which a page of the ready list begins, and true. The last member moves as consumers take messages, so one call
+-- searches `scan_max` entries on each side of its old position. If the search must go on nearer the head, returns the position
+-- for the next call, and false.
 local function start_in_list()
   local at = tonumber(place)
   if at == 0 or redis.call("LINDEX", KEYS.ready, at - 1) == last then
@@ -66,7 +67,8 @@ local function start_in_list()
       return from + offset, true
     end
   end
-  return from, from == 0
+  local has_searched_to_head = from == 0 -- the last member has left, so the page begins at the head
+  return from, has_searched_to_head
 end
 
 -- Returns the members of a sorted set from this rank on, and their scores.
@@ -92,7 +94,7 @@ end
 -- Find the members of the page.
 local members, places
 if sets[part] then
-  members, places = range_of_set(sets[part], start_in(sets[part]))
+  members, places = range_of_set(sets[part], start_in_set(sets[part]))
 else
   local start, is_found = start_in_list()
   if not is_found then
