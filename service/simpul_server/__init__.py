@@ -1,3 +1,3 @@
 """Simpul: locks, queues and caches as atomic Lua in Redis, behind a thin Starlette tier."""
 
-__version__ = "0.14.0"
+__version__ = "0.15.0"
