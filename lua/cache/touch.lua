@@ -28,7 +28,8 @@ end
 local fresh_ms = fresh_until and fresh_until - now_ms or left_ms
 local extension_ms = fresh_ms < 0 and 0 or math.max(ARGV.ttl_ms - fresh_ms, 0)
 if extension_ms > 0 then
-  redis.call("PEXPIRE", entry, left_ms + extension_ms) -- the first write, because Redis allows it above maxmemory
+  -- This is the first write, because Redis allows it above maxmemory.
+  redis.call("PEXPIRE", entry, string.format("%.0f", left_ms + extension_ms))
   if fresh_until then
     local stored = Entry.with_fresh_until(redis.call("GET", entry), fresh_until + extension_ms)
     redis.call("SET", entry, stored, "KEEPTTL")

@@ -172,8 +172,10 @@ Entry.notice_separator = " "
 function Entry.write(entry, numeral, stored, kept_ms, channel)
   if kept_ms == 0 or kept_ms == "0" then
     redis.call("SET", entry, stored)
-  else
+  elseif type(kept_ms) == "string" then
     redis.call("SET", entry, stored, "PX", kept_ms)
+  else
+    redis.call("SET", entry, stored, "PX", string.format("%.0f", kept_ms))
   end
   redis.pcall("PUBLISH", channel, numeral .. Entry.notice_separator .. entry)
 end
@@ -232,7 +234,7 @@ function Entry.give_tag(tag, name, numeral, kept_ms)
   if kept_ms == 0 then
     redis.call("PERSIST", tag)
   elseif left_ms == ttl_of_missing_key or (left_ms >= 0 and left_ms < kept_ms) then
-    redis.call("PEXPIRE", tag, kept_ms)
+    redis.call("PEXPIRE", tag, string.format("%.0f", kept_ms))
   end
 end
 

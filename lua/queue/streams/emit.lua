@@ -62,6 +62,6 @@ if not job.has_stream then
   JobRecord.mark_has_stream(queue.messages, id, job)
 end
 JobStream.append(stream, last, entry, queue.now_ms)
-redis.call("PEXPIRE", stream, keep_ms)
+redis.call("PEXPIRE", stream, string.format("%.0f", keep_ms))
 redis.pcall("PUBLISH", ARGV.wake_channel .. ":jobs", "s" .. stream)
 return reply

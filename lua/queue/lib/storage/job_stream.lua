@@ -46,9 +46,10 @@ end
 function JobStream.append(stream, last, entry, now_ms)
   local from = last and tonumber(string.match(last.id, "%d+")) or 0
   local to = from + entry_bytes + #entry.batch
+  local kept_from = math.max(to - Limits.stream_bytes_max, 0)
   redis.call(
-    "XADD", stream, "MINID", math.max(to - Limits.stream_bytes_max, 0), string.format("%.0f-%.0f", to, now_ms),
-    "from", from, "delivery", entry.delivery, "number", entry.number,
+    "XADD", stream, "MINID", string.format("%.0f", kept_from), string.format("%.0f-%.0f", to, now_ms),
+    "from", string.format("%.0f", from), "delivery", entry.delivery, "number", entry.number,
     "is_gap", entry.is_gap and 1 or 0, "has_more", entry.has_more and 1 or 0, "batch", entry.batch
   )
 end
