@@ -33,7 +33,7 @@ local timed_sets = { delayed = KEYS.delayed, inflight = KEYS.inflight, dead = KE
 -- Ids of the list, with an empty one in place of each that is to be skipped. Far behind the head, it is not known which ids
 -- came earlier.
 local function list_page(past, count)
-  local ids = redis.call("LRANGE", KEYS.ready, past, past + count - 1)
+  local ids = redis.call("LRANGE", KEYS.ready, string.format("%.0f", past), string.format("%.0f", past + count - 1))
   if redis.call("EXISTS", KEYS.removed) == 0 then
     return ids
   end
@@ -51,7 +51,7 @@ end
 
 -- The page of ready messages. Those with a priority come first.
 local function ready_ids()
-  local ids = redis.call("ZRANGE", KEYS.urgent, offset, offset + limit - 1)
+  local ids = redis.call("ZRANGE", KEYS.urgent, string.format("%.0f", offset), string.format("%.0f", offset + limit - 1))
   local list_offset = math.max(offset - redis.call("ZCARD", KEYS.urgent), 0)
   if #ids < limit then
     for _, id in ipairs(list_page(list_offset, limit - #ids)) do
@@ -64,7 +64,8 @@ end
 -- The page of messages that wait for their ordering key.
 local function waiting_ids()
   local ids = {}
-  for number, member in ipairs(redis.call("ZRANGE", KEYS.ordering_queue, offset, offset + limit - 1)) do
+  local members = redis.call("ZRANGE", KEYS.ordering_queue, string.format("%.0f", offset), string.format("%.0f", offset + limit - 1))
+  for number, member in ipairs(members) do
     ids[number] = Record.ordering_member_id(member)
   end
   return ids
@@ -81,7 +82,8 @@ end
 
 -- Returns ids of a sorted set, and their times. A score is `band` plus the time.
 local function ids_and_times(set, first_rank, count, band)
-  local found = redis.call("ZRANGE", set, first_rank, first_rank + count - 1, "WITHSCORES")
+  local last_rank = first_rank + count - 1
+  local found = redis.call("ZRANGE", set, string.format("%.0f", first_rank), string.format("%.0f", last_rank), "WITHSCORES")
   local ids, times = {}, {}
   for number = 1, #found / 2 do
     ids[number], times[number] = found[2 * number - 1], found[2 * number] - band
