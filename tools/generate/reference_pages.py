@@ -71,15 +71,32 @@ def _with(guarantee: response_guarantees.Guarantee) -> Iterator[str]:
 
 def _redis_user_page() -> str:
     alone, clustered = (Rights(Keys("simpul"), of_redis_cluster=is_one).rules for is_one in (False, True))
-    users = {"user of one server": alone, "user of a cluster": clustered, "user of a sentinel": OF_SENTINEL}
-    return with_parts("docs/reference/redis-user.md", {name: _set_user(rules) for name, rules in users.items()})
+    sentinel_cli = "redis-cli -p 26379"
+    parts = {
+        "new user": _create_user(alone),
+        "user of one server": _grant_commands((*alone, "+select")),
+        "user of a cluster": _grant_commands(clustered),
+        "new user of a sentinel": _create_user(OF_SENTINEL, sentinel_cli),
+        "user of a sentinel": _grant_commands(OF_SENTINEL, sentinel_cli),
+    }
+    return with_parts("docs/reference/redis-user.md", parts)
 
 
-def _set_user(rules: Iterable[str]) -> str:
-    """A wrapped line for the shell. `resetchannels` comes first, because a new user of Redis 6.2 has access to all
-    channels."""
-    quoted = " ".join(shlex.quote(rule) for rule in ("reset", "resetchannels", "on", ">a-long-password", *rules))
-    lines = textwrap.wrap(f"redis-cli ACL SETUSER simpul {quoted}", 110, break_on_hyphens=False)
+def _create_user(rules: Iterable[str], program: str = "redis-cli") -> str:
+    """The line with a user's password, keys and channels. `resetchannels` comes first, because a new user of Redis 6.2
+    has access to all channels."""
+    patterns = [rule for rule in rules if not rule.startswith("+")]
+    return _set_user(("resetchannels", "on", ">a-long-password", *patterns), program)
+
+
+def _grant_commands(rules: Iterable[str], program: str = "redis-cli") -> str:
+    """The line that an upgrade repeats. It has no patterns, which Redis refuses for a user with `~*` or `&*`."""
+    return _set_user(sorted(rule for rule in rules if rule.startswith("+")), program)
+
+
+def _set_user(rules: Iterable[str], program: str) -> str:
+    """A wrapped line for the shell."""
+    lines = textwrap.wrap(f"{program} ACL SETUSER simpul {shlex.join(rules)}", 110, break_on_hyphens=False)
     return "```sh not-run: tests/cluster/redis/test_redis_rights.py runs it\n" + " \\\n  ".join(lines) + "\n```\n"
 
 

@@ -44,9 +44,12 @@ class Served(NamedTuple):
 
 
 def words_of(section: str) -> list[str]:
-    """The command that this section of the page gives redis-cli."""
-    block = next(block for block in PAGE.blocks if block.text in PAGE.text.partition(f"## {section}\n")[2])
-    return shlex.split(block.text.replace("\\\n", ""))[1:]
+    """One command with the rules that create the user, and those that this section of the page grants."""
+    text = PAGE.section(section)
+    if section != SENTINELS:
+        text = PAGE.section("Create the user") + text
+    rules = re.findall(r"ACL SETUSER simpul (.+)", text.replace("\\\n", ""))
+    return ["ACL", "SETUSER", "simpul", *shlex.split(" ".join(rules))]
 
 
 def with_user(url: str) -> str:

@@ -97,7 +97,7 @@ def test_a_node_asks_for_exactly_the_documented_acl_rules(
             wait_until(is_ready, "the node to have all rights")
         finally:
             node.stop()
-        assert suggested == {*words[ways_in:]} - {f"+{command}" for command in WELCOME}
+        assert suggested == {*words[ways_in:]} - {f"+{command}" for command in (*WELCOME, "select")}
         left = [key for server in redis.servers for key in ask(server, "KEYS", "*rights*")]
         assert not left, "nothing is left of a trial"
 
