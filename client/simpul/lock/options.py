@@ -216,6 +216,8 @@ class Grant(msgspec.Struct, frozen=True):
     tokens: Mapping[str, int]
     ends_at: float
     """When the lease ends, by `steady_s`."""
+    waited_s: float
+    """How long the request waited for the lock at the node."""
 
 
 def read_grant(names: tuple[str, ...], reply: Reply) -> Grant:
@@ -226,4 +228,4 @@ def read_grant(names: tuple[str, ...], reply: Reply) -> Grant:
     else:
         granted = msgspec.json.decode(reply.body, type=GrantedAll)
         tokens = granted.tokens
-    return Grant(tokens, reply.sent_at + (granted.waited_ms + granted.ttl_ms) / 1000)
+    return Grant(tokens, reply.sent_at + (granted.waited_ms + granted.ttl_ms) / 1000, granted.waited_ms / 1000)

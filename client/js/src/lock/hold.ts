@@ -60,6 +60,8 @@ export class Hold implements AcquiredLock {
   /** How requests name this hold. */
   private readonly identity;
   private expiresAt: number;
+  /** How long the last successful renewal took. Before the first, how long the acquire took without its wait. */
+  private latencyMs: number;
   private lastFailure = "";
   private releasing: Promise<void> | undefined;
   private isReleaseUnconfirmed = false;
@@ -82,7 +84,19 @@ export class Hold implements AcquiredLock {
     this.owner = owner;
     this.token = this.tokens[this.name]!;
     this.expiresAt = sentAt + response.waited_ms + response.ttl_ms;
-    hide(this, "transport", "work", "loss", "ended", "identity", "lastFailure", "releasing", "isReleaseUnconfirmed");
+    this.latencyMs = leaseNow() - sentAt - response.waited_ms;
+    hide(
+      this,
+      "transport",
+      "work",
+      "loss",
+      "ended",
+      "identity",
+      "latencyMs",
+      "lastFailure",
+      "releasing",
+      "isReleaseUnconfirmed",
+    );
   }
 
   get leftMs(): number {
@@ -179,6 +193,15 @@ export class Hold implements AcquiredLock {
     return this.expiresAt - this.ttlMs * STOP_BEFORE;
   }
 
+  /**
+   * The timeout of one renewal attempt. A distant node gets twice its latency, but at most half of the time that is
+   * left, so that a node that hangs leaves time to try another one.
+   */
+  private get renewalTimeoutMs(): number {
+    const leftMs = this.stopAt - leaseNow();
+    return Math.max(leftMs / 3, Math.min(2 * this.latencyMs, leftMs / 2), RENEWAL_TIMEOUT_MS_MIN);
+  }
+
   private async watch(ref: boolean): Promise<void> {
     while (!this.ended.signal.aborted) {
       if (this.isExpiring) this.loseByTimeout();
@@ -197,11 +220,11 @@ export class Hold implements AcquiredLock {
       }
       if (signal.aborted) return;
       try {
-        // A node that hangs must leave time to try another one.
-        const timeoutMs = Math.max((this.stopAt - leaseNow()) / 3, RENEWAL_TIMEOUT_MS_MIN);
+        const timeoutMs = this.renewalTimeoutMs;
         const request = { ...this.identity, ttl_ms: this.ttlMs };
         const { response, sentAt } = await this.transport.postTimed("/lock/renew", request, { timeoutMs, signal });
         this.expiresAt = Math.max(this.expiresAt, sentAt + response.ttl_ms);
+        this.latencyMs = leaseNow() - sentAt;
         this.lastFailure = "";
       } catch (thrown) {
         if (signal.aborted) return;
