@@ -113,12 +113,14 @@ export class Transport {
     this.discoversNodes = credentials.logins.size === 0; // a password is only for the addresses that were given
     this.nodes = new Nodes(addresses.urls, log);
     this.pool = new Pool(credentials);
-    this.retries = new Limiter(Math.ceil(maxConnections / 2));
+    const half = Math.ceil(maxConnections / 2);
+    this.retries = new Limiter(half);
     this.limiters = {
       default: new Limiter(maxConnections),
       waits: new Limiter(maxConnections),
       renewals: new Limiter(UPKEEP_CONNECTIONS),
-      locks: new Limiter(UPKEEP_CONNECTIONS),
+      // Far from a node, releases that queue for a connection cost each holder several round trips.
+      locks: new Limiter(Math.max(half, UPKEEP_CONNECTIONS)),
       deliveries: new Limiter(UPKEEP_CONNECTIONS),
       // Each read of a burst may bring a fill lease, so fills need as many connections as reads.
       fills: new Limiter(Math.max(maxConnections, UPKEEP_CONNECTIONS)),
