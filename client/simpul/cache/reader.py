@@ -17,7 +17,21 @@ from simpul.common.clock import steady_s
 from simpul.common.payload import decode
 from simpul.common.require_list import require_list
 from simpul.errors import FieldInvalid, FieldUnknown
-from simpul.transport.call import Call, Flow, Reply, call
+from simpul.transport.call import Call, Concurrently, Flow, Reply, call
+
+_BATCHES_AT_ONCE = 4
+_SMALL_BATCH_BYTES_MAX = 256 * 1024
+"""Batches are read concurrently only if the values of the first have at most this size. Large responses would share the
+bandwidth, so on a slow link all of them could time out."""
+
+
+class _Batches(msgspec.Struct):
+    """The progress of one `read_many`, which its concurrent requests share."""
+
+    reads: dict[str, Read | None]
+    unsent: list[str]
+    strong: bool
+    size: int = GET_MANY_MAX
 
 
 class _ManyReads(msgspec.Struct):
@@ -65,17 +79,12 @@ class CacheReader:
         """Reads several values. Returns those that exist, by key, in the order of `keys`."""
         uses_copies = self._local.entries_max and not strong
         reads = {key: self._local.get(key) if uses_copies else None for key in require_list("keys", keys)}
-        left, batch_size = [key for key, copy in reads.items() if copy is None], GET_MANY_MAX
-        while left:
-            batch = left[:batch_size]
-            try:
-                reads.update(zip(batch, (yield from self.read_batch(batch, strong=strong)), strict=True))
-            except FieldInvalid as error:
-                if error.fields.get("field") != "keys" or len(batch) == 1:
-                    raise
-                batch_size = len(batch) // 2  # their values are too large for one response
-                continue
-            del left[:batch_size]
+        batches = _Batches(reads, [key for key, copy in reads.items() if copy is None], strong)
+        first = yield from self._read_next_batch(batches)
+        if len(batches.unsent) > batches.size and sum(len(read.value) for read in first) <= _SMALL_BATCH_BYTES_MAX:
+            yield Concurrently([self._read_remaining(batches) for _ in range(_BATCHES_AT_ONCE)])
+        else:
+            yield from self._read_remaining(batches)
         values = {}
         for key, read in reads.items():
             if read is not None and read.found:
@@ -85,6 +94,26 @@ class CacheReader:
                     error.add_note(f"This is the value of the key {key!r}.")
                     raise
         return values
+
+    def _read_remaining(self, batches: _Batches) -> Flow[None]:
+        while batches.unsent:
+            yield from self._read_next_batch(batches)
+
+    def _read_next_batch(self, batches: _Batches) -> Flow[list[Read]]:
+        """Reads as many of the unsent keys as fit into one response."""
+        while keys := batches.unsent[: batches.size]:
+            del batches.unsent[: len(keys)]
+            try:
+                reads = yield from self.read_batch(keys, strong=batches.strong)
+            except FieldInvalid as error:
+                if error.fields.get("field") != "keys" or len(keys) == 1:
+                    raise
+                batches.size = min(batches.size, len(keys) // 2)  # their values are too large for one response
+                batches.unsent[:0] = keys
+            else:
+                batches.reads.update(zip(keys, reads, strict=True))
+                return reads
+        return []
 
     def read_batch(
         self, keys: list[str], *, strong: bool, is_optional: bool = False, linked_to: tuple[str, ...] = ()

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import asyncio
 import time
-from typing import NamedTuple, Protocol
+from typing import Any, NamedTuple, Protocol
 
 import msgspec
 
 from simpul.common.cancellation import shielded
 from simpul.error import SimpulError
-from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Flow, Reply, Result
+from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Concurrently, Effect, Flow, Reply, Result
 
 
 class Caller(Protocol):
@@ -40,7 +40,7 @@ def run_flow(client: Caller, flow: Flow[Result]) -> Result:
         call = next(flow)
         while True:
             try:
-                reply = client._call(call, timeout_s=timeout_s) if isinstance(call, Call) else call.perform()
+                reply = client._call(call, timeout_s=timeout_s) if isinstance(call, Call) else _perform(client, call)
             except SimpulError as error:
                 call = flow.throw(error)
             except BaseException as interruption:
@@ -62,7 +62,7 @@ async def run_flow_async(client: AsyncCaller, flow: Flow[Result], spent_s: float
         while True:
             try:
                 if not isinstance(call, Call):
-                    reply = await call.perform_async()
+                    reply = await _perform_async(client, call)
                 elif timeout_s is None:
                     reply = await client._call(call, timeout_s=None)
                 else:
@@ -77,3 +77,24 @@ async def run_flow_async(client: AsyncCaller, flow: Flow[Result], spent_s: float
                 call = flow.send(reply)
     except StopIteration as end:
         return end.value  # type: ignore[no-any-return]
+
+
+def _perform(client: Caller, effect: Effect | Concurrently) -> Any:
+    if not isinstance(effect, Concurrently):
+        return effect.perform()
+    return [run_flow(client, flow) for flow in effect.flows]
+
+
+async def _perform_async(client: AsyncCaller, effect: Effect | Concurrently) -> Any:
+    if not isinstance(effect, Concurrently):
+        return await effect.perform_async()
+    # A TaskGroup would wrap the error in an ExceptionGroup, which the caller's `except` does not match.
+    tasks = [asyncio.create_task(run_flow_async(client, flow)) for flow in effect.flows]
+    try:
+        return await asyncio.gather(*tasks)
+    except (Exception, asyncio.CancelledError):
+        for task in tasks:
+            task.cancel()
+        with shielded():
+            await asyncio.wait(tasks)
+        raise

@@ -2,16 +2,41 @@
 
 import type { Answer, Schemas } from "../common/api";
 import { leaseNow } from "../common/clock";
-import { asSimpulError, SimpulError } from "../common/errors";
+import { SimpulError } from "../common/errors";
 import type { SendOptions, Transport } from "../transport/transport";
 import { AGE_MS_MAX, type LocalCache } from "./local-cache";
 import { NewerField } from "./newer-field";
 
 export const GET_MANY_MAX = 100;
+const BATCHES_AT_ONCE = 4;
+/**
+ * Batches are read concurrently only if the JSON of the first has at most this length. Large responses would share the
+ * bandwidth, so on a slow link all of them could time out.
+ */
+const SMALL_BATCH_LENGTH_MAX = 256 * 1024;
 
 /** It has a version if the key has a value. */
 export type Read = Pick<Schemas["CacheEntry"], "value" | "version" | "fresh_ms">;
 type Freshness = Pick<Schemas["GetManyRequest"], "consistency" | "max_age_ms">;
+
+/** The progress of one `readMany`, which its concurrent requests share. */
+interface Batches {
+  reads: Map<string, Read | undefined>;
+  /** In reverse order, because removing from the front would copy a long array each time. */
+  unsent: string[];
+  strong: boolean;
+  size: number;
+  hasFailed: boolean;
+}
+
+function isSmall(batch: Read[]): boolean {
+  let length = 0;
+  for (const read of batch) {
+    length += JSON.stringify(read).length;
+    if (length > SMALL_BATCH_LENGTH_MAX) return false;
+  }
+  return true;
+}
 
 export class CacheReader {
   private readonly maxAge = new NewerField("max_age_ms");
@@ -44,23 +69,42 @@ export class CacheReader {
   /** The values that exist, in the order of `keys`. */
   async readMany(keys: Iterable<string>, strong: boolean): Promise<Map<string, unknown>> {
     const reads = new Map(Array.from(keys, (key) => [key, this.copyOf(key, strong)]));
-    const unread = [...reads.keys()].filter((key) => !reads.get(key));
-    let batchSize = GET_MANY_MAX;
-    for (let at = 0; at < unread.length;) {
-      const batch = unread.slice(at, at + batchSize);
-      try {
-        const entries = await this.readBatch(batch, strong);
-        batch.forEach((key, index) => reads.set(key, entries[index]));
-        at += batch.length;
-      } catch (error) {
-        const { code, fields } = asSimpulError(error);
-        if (code !== "field_invalid" || fields.field !== "keys" || batch.length === 1) throw error;
-        batchSize = batch.length >> 1; // their values are too large for one response
-      }
+    const unsent = [...reads.keys()].filter((key) => !reads.get(key)).reverse();
+    const batches: Batches = { reads, unsent, strong, size: GET_MANY_MAX, hasFailed: false };
+    const first = await this.readNextBatch(batches);
+    if (unsent.length > 0) {
+      const atOnce = unsent.length > batches.size && isSmall(first) ? BATCHES_AT_ONCE : 1;
+      await Promise.all(Array.from({ length: atOnce }, () => this.readRemaining(batches)));
     }
     const values = new Map<string, unknown>();
     for (const [key, read] of reads) if (read?.version !== undefined) values.set(key, read.value);
     return values;
+  }
+
+  private async readRemaining(batches: Batches): Promise<void> {
+    while (batches.unsent.length > 0 && !batches.hasFailed) await this.readNextBatch(batches);
+  }
+
+  /** Reads as many of the unsent keys as fit into one response. */
+  private async readNextBatch(batches: Batches): Promise<Read[]> {
+    while (batches.unsent.length > 0 && !batches.hasFailed) {
+      const keys = batches.unsent.splice(-batches.size).reverse();
+      try {
+        const entries = await this.readBatch(keys, batches.strong);
+        keys.forEach((key, index) => batches.reads.set(key, entries[index]));
+        return entries;
+      } catch (error) {
+        const isTooLarge =
+          error instanceof SimpulError && error.code === "field_invalid" && error.fields.field === "keys";
+        if (!isTooLarge || keys.length === 1) {
+          batches.hasFailed = true;
+          throw error;
+        }
+        batches.size = Math.min(batches.size, keys.length >> 1);
+        batches.unsent.push(...keys.reverse());
+      }
+    }
+    return [];
   }
 
   private send<Response>(

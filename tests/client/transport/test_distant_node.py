@@ -1,0 +1,143 @@
+"""The async client far from its node: the timeouts of renewals, and the round trips of `get_many`. On virtual time."""
+
+import asyncio
+import json
+import math
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from simpul import AsyncSimpul
+from simpul.aio.connections import Connections
+from simpul.common import clock
+from simpul.errors import FieldInvalid
+from simpul.transport.call import Call
+from simpul.transport.response_errors import ConnectionFailed
+
+from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
+
+pytestmark = pytest.mark.anyio
+URLS = ["http://127.0.0.1:1", "http://127.0.0.1:2"]
+"""Nothing connects to them."""
+KEYS = [f"key {number}" for number in range(1000)]
+
+
+@pytest.fixture
+def anyio_backend() -> Backend:
+    return VIRTUAL_TIME
+
+
+class DistantNodes:
+    """Stands in for the connections."""
+
+    def __init__(self) -> None:
+        self.round_trip_s = 0.2
+        self.waited_ms = 0
+        self.value_of = str.upper
+        self.refuses_keys = lambda keys: False
+        self.last_url = self.hanging_url = ""
+        self.timeouts_s: list[float] = []
+        self.in_flight = self.peak = 0
+
+    async def send(self, url: str, call: Call, _headers: object, _connect_s: float, timeout_s: float):
+        self.last_url = url
+        self.timeouts_s.append(timeout_s)
+        takes_s = math.inf if url == self.hanging_url else self.round_trip_s
+        if call.path == "/lock/acquire":
+            takes_s += self.waited_ms / 1000
+        self.in_flight += 1
+        self.peak = max(self.peak, self.in_flight)
+        try:
+            await asyncio.sleep(min(takes_s, timeout_s))
+        finally:
+            self.in_flight -= 1
+        if takes_s > timeout_s:
+            raise ConnectionFailed(TimeoutError(), was_reused=False, was_sent=True)
+        status, fields = self._response(json.loads(call.body))
+        return status, None, json.dumps(fields).encode()
+
+    def _response(self, request: dict[str, Any]) -> tuple[int, dict[str, Any]]:
+        if "keys" not in request:
+            outcomes = dict.fromkeys(("granted", "renewed", "released"), True)
+            lease = {"mode": "exclusive", "token": 1, "tokens": {"a": 1, "b": 1}, "waited_ms": self.waited_ms}
+            return 200, request | outcomes | lease
+        if self.refuses_keys(request["keys"]):
+            return 400, {"code": "field_invalid", "field": "keys", "retry": "no"}
+        return 200, {"entries": [{"found": True, "value": self.value_of(key), "version": 1} for key in request["keys"]]}
+
+
+@pytest.fixture
+async def distant(monkeypatch: pytest.MonkeyPatch) -> DistantNodes:
+    loop, nodes = asyncio.get_running_loop(), DistantNodes()
+    monkeypatch.setattr(clock, "time", SimpleNamespace(monotonic=loop.time, clock_gettime=lambda _: loop.time()))
+    monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", math.inf)
+    monkeypatch.setattr("simpul.lock.hold.random", SimpleNamespace(random=lambda: 0))  # the latest time of a renewal
+    monkeypatch.setattr(Connections, "send", nodes.send)
+    return nodes
+
+
+@pytest.mark.parametrize("names", [["a"], ["a", "b"]])
+async def test_lease_of_five_round_trips_is_renewed(distant: DistantNodes, names: list[str]) -> None:
+    async with AsyncSimpul(URLS) as sp, sp.locks(*names, ttl=1) as held:
+        await asyncio.sleep(10)
+        held.check()
+
+
+async def test_renewal_timeout_follows_a_rising_latency(distant: DistantNodes) -> None:
+    distant.round_trip_s = 0.01
+    async with AsyncSimpul(URLS) as sp, sp.lock("a", ttl=1) as held:
+        for distant.round_trip_s in (0.12, 0.2):
+            await asyncio.sleep(3)
+        held.check()
+
+
+async def test_wait_for_a_lock_does_not_count_as_latency(distant: DistantNodes) -> None:
+    distant.round_trip_s, distant.waited_ms = 0.01, 3000
+    async with AsyncSimpul(URLS) as sp, sp.lock("a", ttl=1):
+        await asyncio.sleep(0.5)
+        assert distant.timeouts_s[-1] == pytest.approx((4 / 5 - 1 / 3) / 3, abs=0.002)
+
+
+async def test_hanging_node_leaves_time_for_another_after_a_slow_acquire(distant: DistantNodes) -> None:
+    distant.round_trip_s = 0.25
+    async with AsyncSimpul(URLS) as sp, sp.lock("a", ttl=1) as held:
+        distant.round_trip_s, distant.hanging_url = 0.01, distant.last_url
+        await asyncio.sleep(3)
+        held.check()
+
+
+async def test_get_many_of_1000_keys_takes_four_round_trips_with_four_requests_at_once(distant: DistantNodes) -> None:
+    async with AsyncSimpul(URLS) as sp:
+        began_at = clock.steady_s()
+        values = await sp.get_many(KEYS)
+        assert clock.steady_s() - began_at == pytest.approx(4 * distant.round_trip_s, abs=0.01)
+    assert list(values.items()) == [(key, key.upper()) for key in KEYS]
+    assert distant.peak == 4
+
+
+async def test_get_many_of_large_values_sends_one_request_at_a_time(distant: DistantNodes) -> None:
+    distant.value_of = lambda key: key.ljust(3000)
+    async with AsyncSimpul(URLS) as sp:
+        assert list(await sp.get_many(KEYS)) == KEYS
+    assert distant.peak == 1
+
+
+async def test_get_many_splits_concurrent_batches_that_are_too_large(distant: DistantNodes) -> None:
+    distant.refuses_keys = lambda keys: KEYS[0] not in keys and len(keys) > 30
+    async with AsyncSimpul(URLS) as sp:
+        assert list((await sp.get_many(KEYS)).items()) == [(key, key.upper()) for key in KEYS]
+
+
+async def test_failed_get_many_raises_the_plain_error_and_leaves_no_request(distant: DistantNodes) -> None:
+    distant.refuses_keys = lambda keys: KEYS[250] in keys
+    async with AsyncSimpul(URLS) as sp:
+        with pytest.raises(FieldInvalid):
+            await sp.get_many(KEYS)
+        assert distant.in_flight == 0
+
+
+async def test_cancelled_get_many_leaves_no_request(distant: DistantNodes) -> None:
+    async with AsyncSimpul(URLS) as sp:
+        with pytest.raises(TimeoutError):
+            await asyncio.wait_for(sp.get_many(KEYS), 1.5 * distant.round_trip_s)
+        assert (distant.peak, distant.in_flight) == (4, 0)

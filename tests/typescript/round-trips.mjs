@@ -1,0 +1,105 @@
+// What counts far from a node: how many requests are in flight, and how long a renewal may take.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setImmediate as nextIteration } from "node:timers/promises";
+
+import { SimpulError } from "simpul";
+
+import { advanceLeases, client, gate, internals, mockNode, range, until } from "./helpers.mjs";
+
+const KEYS = range(1000).map((number) => `key ${number}`);
+
+/** Reads KEYS from a transport that responds in rounds. Returns the outcome, and the requests of each round trip. */
+async function readInRounds({ valueFor = (key) => key, refuses = () => false }) {
+  const pending = [];
+  const post = async (_path, { keys }) => {
+    await new Promise((resolve) => pending.push(resolve));
+    if (refuses(keys)) throw new SimpulError("field_invalid", "Too large.", "Request fewer keys.", { field: "keys" });
+    return { entries: keys.map((key) => ({ value: valueFor(key), version: 1 })) };
+  };
+  const { CacheReader } = internals("cache/reader");
+  const reading = new CacheReader({ post }).readMany(KEYS, true).catch((error) => error);
+  const rounds = [];
+  while (pending.length > 0) {
+    rounds.push(pending.length);
+    pending.splice(0).forEach((respond) => respond());
+    await nextIteration();
+  }
+  return { outcome: await reading, rounds };
+}
+
+test("getMany of 1,000 keys takes four round trips, with four requests at once", async () => {
+  const { outcome, rounds } = await readInRounds({});
+  assert.deepEqual(rounds, [1, 4, 4, 1]);
+  assert.deepEqual([...outcome.values()], KEYS);
+});
+
+test("getMany of large values sends one request at a time", async () => {
+  const { rounds } = await readInRounds({ valueFor: (key) => key.padEnd(3000) });
+  assert.deepEqual(rounds, Array(10).fill(1));
+});
+
+test("getMany splits concurrent batches that are too large", async () => {
+  const { outcome } = await readInRounds({ refuses: (keys) => !keys.includes(KEYS[0]) && keys.length > 30 });
+  assert.deepEqual([...outcome.values()], KEYS);
+});
+
+test("getMany sends no further request after a failure", async () => {
+  const valueFor = (key) => (key === KEYS[100] ? assert.fail("broken") : key);
+  const { outcome, rounds } = await readInRounds({ valueFor });
+  assert.equal(outcome.message, "broken");
+  assert.equal(rounds.length, 2);
+});
+
+for (const [maxConnections, expected] of [
+  [128, 64],
+  [4, 32],
+]) {
+  test(`releases get ${expected} connections if maxConnections is ${maxConnections}`, async (t) => {
+    const responses = gate();
+    t.after(() => responses.open([200, {}]));
+    const { address, requests } = await mockNode(t, () => responses.opened);
+    const { sp } = client(t, { urls: address, maxConnections });
+    const calls = Promise.all(range(256).map(() => sp.call("/lock/release", { resource: "a", owner: "me" })));
+    const sent = () => [...sp.context.transport.pending].filter(({ attempt }) => attempt).length;
+    await until(() => requests.length > 0 && requests.length === sent());
+    assert.equal(requests.length, expected);
+    responses.open([200, {}]);
+    await calls;
+  });
+}
+
+/** The lease of the tests below. It is so long that the real time which they take does not show. */
+const LEASE_MS = 1e9;
+
+/** The timeouts of the first two renewals, each after a third of the lease. All times are percentages of the lease. */
+async function renewalTimeouts({ waited = 0, acquire, renewal }) {
+  const { leaseNow } = internals("common/clock");
+  const { Hold } = internals("lock/hold");
+  const toMs = (percent) => (percent * LEASE_MS) / 100;
+  const timeouts = [];
+  const postTimed = async (_path, _request, { timeoutMs }) => {
+    const sentAt = leaseNow();
+    timeouts.push(Math.round((100 * timeoutMs) / LEASE_MS));
+    advanceLeases(toMs(renewal));
+    return { response: { ttl_ms: LEASE_MS }, sentAt };
+  };
+  const response = { resource: "a", owner: "me", token: 1, ttl_ms: LEASE_MS, waited_ms: toMs(waited) };
+  const grant = { response, sentAt: leaseNow() - toMs(waited + acquire) };
+  const hold = new Hold({ postTimed, post: async () => {} }, LEASE_MS, grant);
+  hold.startRenewing(false);
+  for (const count of [1, 2]) {
+    advanceLeases(hold.leftMs - (2 / 3) * LEASE_MS);
+    await until(() => timeouts.length === count);
+  }
+  await hold.release();
+  return timeouts;
+}
+
+test("a renewal may take twice the last latency, up to half of the time that is left", async () => {
+  assert.deepEqual(await renewalTimeouts({ acquire: 20, renewal: 10 }), [23, 20]);
+});
+
+test("the wait for a lock does not count as latency", async () => {
+  assert.deepEqual(await renewalTimeouts({ waited: 300, acquire: 1, renewal: 1 }), [16, 16]);
+});
