@@ -11,6 +11,7 @@ from typing import NamedTuple
 from urllib.parse import quote
 
 from django.conf import settings
+from django.contrib.sessions.backends.cache import SessionStore as CacheSessionStore
 
 _NAME_BYTES_MAX = 400
 _SESSION_PREFIX = "django.contrib.sessions."
@@ -47,6 +48,19 @@ def _session_prefixes(engine: str | None) -> tuple[str, ...]:
         if engine:
             return _SESSION_PREFIX, str(import_module(engine).SessionStore.cache_key_prefix)
     return (_SESSION_PREFIX,)
+
+
+def is_only_copy_of_session(key: object) -> bool:
+    """Whether the key is that of a session whose store has no database behind the cache."""
+    # The prefix of the engine `cached_db` begins with that of `cache`.
+    if not settings.configured or str(key).startswith(f"{_SESSION_PREFIX}cached_db"):
+        return False
+    # An empty prefix would match all other values, too.
+    prefixes = tuple(prefix for prefix in _session_prefixes(settings.SESSION_ENGINE) if prefix)
+    if not str(key).startswith(prefixes):
+        return False
+    store = import_module(settings.SESSION_ENGINE).SessionStore
+    return isinstance(store, type) and issubclass(store, CacheSessionStore)
 
 
 def escape_pattern(text: object) -> str:
