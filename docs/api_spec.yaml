@@ -16611,7 +16611,7 @@ components:
             ago. With it, values have `fresh_ms`.
         refresh:
           type: boolean
-          description: 'With `fill_ms`: grants the lease at once, even if there is a value, and supersedes any earlier lease.'
+          description: 'With `fill_ms`: grants the lease at once, even if there is a value, and ends any lease but a refresh''s.'
         request_id:
           type: string
           minLength: 1

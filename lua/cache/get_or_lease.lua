@@ -7,7 +7,7 @@
 --   stale_ms: the caller accepts a value that expired at most this long ago, ms
 --   nonce: random text of the caller, makes the token unique
 --   early=0: 1 = grant the lease even if the value is still fresh
---   refresh=0: with early, 1 = grant the lease even if another caller has one, which then ends
+--   refresh=0: with early, 1 = grant the lease even if another caller has one, which ends unless it is a refresh
 -- Replies:
 --   OK counter:digits state:text left_ms entry:bytes token:text: state is `fresh` (left_ms: remaining lifetime of the value, -1
 --     = it does not expire), `granted` (the caller has the lease with this token and should fill the key; left_ms: remaining
@@ -17,6 +17,7 @@
 -- Complexity: O(1); a lease on a key that has a value writes that value again
 -- Retry: safe: if the reply is lost, the lease expires by itself
 local Entry = require("cache.lib.entry")
+local FillLease = require("cache.lib.fill_lease")
 local KeyIndex = require("cache.lib.key_index")
 local Clock = require("lib.clock")
 local Fence = require("lib.fence")
@@ -58,10 +59,8 @@ local expires_during_lease = stored and key_left_ms >= 0 and key_left_ms < fill_
 if expires_during_lease and not entry.fresh_until then
   entry.fresh_until = now_ms + key_left_ms
 end
-local token = string.format(Entry.fill_token_format, now_ms, counter, ARGV.nonce)
-if ARGV.refresh == "1" then
-  token = token .. Entry.refresh_suffix
-end
+local series = FillLease.parse_series(entry.token)
+local token = FillLease.new_token(series, now_ms, counter, ARGV.nonce, ARGV.refresh == "1")
 local leased = Entry.format_with_lease(entry, token, now_ms + fill_ms)
 if has_content then
   redis.call("SET", KEYS.entry, leased, "KEEPTTL")
@@ -70,6 +69,7 @@ if has_content then
   end
 else
   KeyIndex.keep_name(counter, KEYS.names, KEYS.entry)
-  redis.call("SET", KEYS.entry, leased, "PX", fill_ms)
+  local kept_ms = series and math.max(fill_ms, key_left_ms) or fill_ms -- an earlier refresh may have a longer lease
+  redis.call("SET", KEYS.entry, leased, "PX", string.format("%.0f", kept_ms))
 end
 return { OK, counter, "granted", is_fresh and fresh_ms or 0, shown, token }

@@ -11,6 +11,7 @@
 --   FILL_SUPERSEDED: the lease expired, a later one was granted, or the key was written or removed
 -- Complexity: O(n) with n keys, at most 1000; a value whose lease ends is written again
 local Entry = require("cache.lib.entry")
+local FillLease = require("cache.lib.fill_lease")
 local CounterLoss = require("lib.counter_loss")
 local Fence = require("lib.fence")
 local Idempotency = require("lib.idempotency")
@@ -33,7 +34,7 @@ end
 local removed = 0
 if ARGV.fill_token ~= "" then
   Memory.ignore_maxmemory(KEYS.fence)
-  if not Entry.end_lease(KEYS[FIRST.entry], ARGV.fill_token, KEYS.versions, ARGV.channel) then
+  if not FillLease.release(KEYS[FIRST.entry], ARGV.fill_token, KEYS.versions, ARGV.channel) then
     return { FILL_SUPERSEDED }
   end
 else

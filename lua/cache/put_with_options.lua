@@ -1,6 +1,6 @@
 --- cache.put_with_options: store a value with tags, a stale period or a fill token, or an absence record (there is no value).
--- Promises: the same as cache.put. With fill_token, the value is stored only if that fill lease is the key's latest and the key
---   was neither written nor removed since the lease was granted, nor one of the tags removed.
+-- Promises: the same as cache.put. With fill_token, the value is stored only if that fill lease is the key's latest or a refresh.
+--   Since its grant, only earlier refreshes may have written the key, and neither the key nor one of the tags was removed.
 -- KEYS: fence versions entry names evictable evictable_tags outcome? tag+
 -- ARGV:
 --   value?: opaque bytes, empty = store an absence record
@@ -19,13 +19,14 @@
 -- Replies:
 --   OK version: stored; 0 = skipped
 --   VERSION_MISMATCH version:digits: the key has this version, 0 = it does not exist
---   FILL_SUPERSEDED: the lease expired, a later one was granted, the key was written or removed, or a tag
+--   FILL_SUPERSEDED: the lease expired, a later one has replaced it, the key was written or removed, or a tag
 --     was removed. For a guarded put without a token: a value finds no absence record to replace, or an absence record finds a refresh
 --   KEY_ABSENT: with keep_ttl and without ttl_ms, there is no fresh value
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each
 local CacheReply = require("cache.lib.cache_reply")
 local Entry = require("cache.lib.entry")
 local Evictable = require("cache.lib.evictable")
+local FillLease = require("cache.lib.fill_lease")
 local KeyIndex = require("cache.lib.key_index")
 local Clock = require("lib.clock")
 local CounterLoss = require("lib.counter_loss")
@@ -48,20 +49,25 @@ local is_evictable = ARGV.evictable == "1"
 local frees_waiters = is_guarded and is_absence
 
 -- Check the conditions on the entry.
-if ARGV.if_version ~= "" then
+local old_head, lease_state
+if fill_token ~= "" then
+  old_head = Entry.read_head(entry)
+  lease_state = FillLease.state(fill_token, Entry.fill_token(old_head))
+end
+-- get_or_put sends the version that it has read, which an earlier refresh may have replaced.
+if ARGV.if_version ~= "" and not (is_guarded and lease_state) then
   local mismatch = Entry.version_against(entry, ARGV.if_version)
   if mismatch then
     return { VERSION_MISMATCH, mismatch }
   end
 end
 if fill_token ~= "" then
-  if Entry.fill_token(Entry.read_head(entry)) ~= fill_token then
+  if not lease_state then
     return { FILL_SUPERSEDED }
   end
 elseif frees_waiters then
   -- The caller's fill was refused. If a refresh has superseded that fill, the refresh keeps its lease.
-  local token = Entry.fill_token(Entry.read_head(entry))
-  if token and string.find(token, Entry.refresh_token_pattern) then
+  if FillLease.parse_series(Entry.fill_token(Entry.read_head(entry))) then
     return { FILL_SUPERSEDED }
   end
 elseif is_guarded then
@@ -77,13 +83,13 @@ end
 -- End a fill whose tags were removed since its lease was granted.
 local lease_age_ms = 0
 if fill_token ~= "" then
-  lease_age_ms = math.max(Clock.now_ms() - string.match(fill_token, Entry.fill_token_time_pattern), 0)
-  local lease_version = string.match(fill_token, Entry.fill_token_version_pattern) or "0" -- a token of layout 2 has no version
+  lease_age_ms = math.max(Clock.now_ms() - string.match(fill_token, FillLease.time_pattern), 0)
+  local lease_version = string.match(fill_token, FillLease.version_pattern) or "0" -- a token of layout 2 has no version
   for at = FIRST.tag, #KEYS do
     local removed_at_version = redis.call("ZSCORE", KEYS[at], Entry.tag_removed)
     -- A tag records its removal only for the time of the longest lease, so an older lease may have missed one.
     if lease_age_ms > Limits.fill_ms_max or (removed_at_version and removed_at_version - lease_version > 0) then
-      Entry.end_lease(entry, fill_token, KEYS.versions, ARGV.channel)
+      FillLease.release(entry, fill_token, KEYS.versions, ARGV.channel)
       return { FILL_SUPERSEDED }
     end
   end
@@ -113,6 +119,15 @@ if frees_waiters then
   -- This record follows a removal, so no guarded value may replace it. A fresh_until distinguishes it from a plain record.
   fresh_until = Clock.now_ms() + ttl_ms
 end
+local is_overtaken = lease_state == FillLease.overtaken
+if is_overtaken and kept_ms ~= Entry.no_expiry then
+  -- The key must last as long as the later leases, but that must not keep its value fresh for longer.
+  local left_ms = redis.call("PTTL", entry)
+  local leases_ms = left_ms < 0 and Limits.fill_ms_max or math.min(left_ms, Limits.fill_ms_max)
+  if kept_ms < leases_ms then
+    fresh_until, kept_ms = Clock.now_ms() + ttl_ms, leases_ms
+  end
+end
 
 -- Write the entry. Its head is the version, and marks if it needs any (see cache/lib/entry).
 local delta_ms = is_guarded and 0 or lease_age_ms
@@ -121,10 +136,14 @@ local version, numeral = Entry.next_version(KEYS.versions)
 local head = numeral
 if is_absence then
   head = string.format(Entry.absent_head_format, fresh_until, delta_ms, numeral)
-elseif fresh_until > 0 or delta_ms > 0 then
+elseif fresh_until > 0 or delta_ms > 0 or is_overtaken then
   head = string.format(Entry.value_head_format, numeral, fresh_until, delta_ms)
 elseif is_evictable then
   head = numeral .. Entry.empty_marks
+end
+if is_overtaken then
+  local old = Entry.parse(old_head)
+  head = Entry.head_with_lease(head, FillLease.after_store(fill_token, old.token), old.lease_until)
 end
 KeyIndex.keep_name(counter, KEYS.names, entry)
 Entry.write(entry, numeral, head .. evictable_mark .. Entry.value_prefix .. value, kept_ms, ARGV.channel)

@@ -64,7 +64,7 @@ class AsyncCached(Generic[Arguments, Result]):
         """Compute a new result for these arguments, store it and return it. Other callers get the old one meanwhile.
 
         Errors, also those of the cache, are raised and keep the old result. The new one is not stored if the key is
-        written, removed or refreshed again in the meantime.
+        removed in the meantime, or written by anything but an earlier refresh.
         """
         all_args = (*self._own_object, *args)
         if not self._own_object and self._owner is not None:

@@ -3,7 +3,8 @@
 -- fresh_until: Redis time in ms at which the value becomes stale, 0 = it stays fresh until it expires
 -- delta_ms: how long it took to compute the value
 -- token, lease_until: the fill lease of the caller that computes the next value, and when the lease ends. A
--- lease_until without a token says that the value was not stored for lack of room (see Entry.skip)
+-- lease_until without a token says that the value was not stored for lack of room (see Entry.skip). A token without a
+-- lease_until says that its lease has ended, but earlier refreshes may still store their values (see cache/lib/fill_lease)
 -- absent: version at which it was recorded that there is no value, else 0. `version` is then 0, as it is when the entry holds
 -- only a fill lease. So code that reads only the version sees a key that does not exist.
 -- .e: the mark `evictable` (see cache/lib/evictable)
@@ -26,12 +27,6 @@ Entry.value_head_format = "%s~%.0f.%.0f..0.0"
 Entry.absent_head_format = "0~%.0f.%.0f..0.%s"
 -- Matches such a record without a fresh_until. The record that frees the waiters of a refused fill has one.
 Entry.plain_absence_pattern = "^0~0%.%d+%.[^.]*%.%d+%.[1-9]"
-
--- The token of a fill lease has the time of its grant, the version of the last write before that, and a random text.
-Entry.fill_token_format = "%.0f-%s-%s"
-Entry.fill_token_time_pattern, Entry.fill_token_version_pattern = "^%d+", "^%d+%-(%d+)%-"
--- The token of a refresh ends with this suffix.
-Entry.refresh_suffix, Entry.refresh_token_pattern = "-r", "%-r$"
 
 -- What PTTL returns for a key that does not exist.
 local ttl_of_missing_key = -2
@@ -70,6 +65,11 @@ function Entry.format_with_lease(parsed, token, lease_until)
     .. "." .. (parsed.absent_version or "0")
     .. (parsed.is_evictable and Entry.evictable_mark or "")
     .. Entry.value_prefix .. (parsed.value or "")
+end
+
+-- Adds a fill lease to a head of value_head_format or absent_head_format. Without lease_until, it adds only the token.
+function Entry.head_with_lease(head, token, lease_until)
+  return (string.gsub(head, "%.%.0", string.format(".%s.%.0f", token, lease_until or 0)))
 end
 
 -- The token of the entry's latest fill lease, which may have expired.
@@ -200,24 +200,6 @@ function Entry.skip(entry, versions, channel)
   if token then
     redis.call("SET", entry, string.format("0~0.0..%.0f.0 ", Clock.now_ms() + no_lease_ms), "PX", no_lease_ms)
   end
-end
-
--- Ends a fill lease. Near caches are notified, because readers wait for the end of the lease. Returns false if it is not the
--- key's latest lease.
-function Entry.end_lease(entry, fill_token, versions, channel)
-  local stored = redis.call("GET", entry)
-  local parsed = stored and Entry.parse(stored)
-  if not parsed or parsed.token ~= fill_token then
-    return false
-  end
-  if not (parsed.value or parsed.absent_version) then
-    Entry.remove(entry, versions, channel)
-    return true
-  end
-  redis.call("SET", entry, Entry.format_with_lease(parsed), "KEEPTTL")
-  local _, numeral = Entry.next_version(versions)
-  redis.pcall("PUBLISH", channel, numeral .. Entry.notice_separator .. entry)
-  return true
 end
 
 -- A tag has this member with the version at which its values were last removed. No key has an empty name.

@@ -36,7 +36,7 @@ class GetRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Milliseconds to wait while another caller computes the value. Without it: `fill_ms`."""
     max_age_ms: MaxAge | UnsetType = UNSET
     refresh: bool | UnsetType = UNSET
-    """With `fill_ms`: grants the lease at once, even if there is a value, and supersedes any earlier lease."""
+    """With `fill_ms`: grants the lease at once, even if there is a value, and ends any lease but a refresh's."""
 
 
 _VERSION = 68_719_476_737

@@ -75,7 +75,7 @@ _NO_VALUE = b""
 _JSON_NULL = Raw(b"null")
 _GUARDED_ID_PREFIX = "simpul-guarded:"
 """Marks the puts of `get_or_put` (`guarded` in the script). Earlier nodes would refuse a field, but ignore this."""
-_REFRESH_TOKEN_SUFFIX = "-r"  # noqa: S105 - Entry.refresh_suffix
+_REFRESH_TOKEN_SUFFIX = "-r"  # noqa: S105 - see lua/cache/lib/fill_lease.lua
 
 
 def _may_be_skipped(request: PutRequest) -> bool:

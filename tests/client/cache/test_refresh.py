@@ -99,8 +99,8 @@ def test_refresh_is_stored_if_the_old_value_expires_meanwhile(sp, redis, name, c
     assert (caching(sp, key, outlast).refresh(), sp.get(key, strong=True)) == (2, 2)
 
 
-@pytest.mark.parametrize("earlier", ["read", "refresh"])
-async def test_refresh_supersedes_an_earlier_computation_that_ends_first(asp, name, caching, earlier):
+@pytest.mark.parametrize(("earlier", "kept_first"), [("read", None), ("refresh", "earlier")])
+async def test_refresh_supersedes_an_earlier_fill_but_no_earlier_refresh(asp, name, caching, earlier, kept_first):
     key, begun, gates = name(), asyncio.Queue(), {"earlier": asyncio.Event(), "later": asyncio.Event()}
 
     async def compute(result):
@@ -113,7 +113,7 @@ async def test_refresh_supersedes_an_earlier_computation_that_ends_first(asp, na
         for result, method in (("earlier", earlier), ("later", "refresh")):
             calls[result] = asyncio.create_task(getattr(caching(asp, key, partial(compute, result)), method)())
             await begun.get()
-    for result, kept in (("earlier", None), ("later", "later")):
+    for result, kept in (("earlier", kept_first), ("later", "later")):
         gates[result].set()
         assert (await calls[result], await asp.get(key, strong=True)) == (result, kept)
 

@@ -11,7 +11,7 @@ from typing import Any
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import ScriptSet
 from tests.harness.nodes import forked_nodes
-from tests.harness.support import DEADLINE_S, ROOT, Answer, HttpNode, NodeProcess, python_path
+from tests.harness.support import DEADLINE_S, ROOT, Answer, HttpNode, NodeProcess, python_path, wait_until
 
 Edits = Mapping[str, tuple[tuple[str, str], ...]]
 """By path in the tree: pairs of the current text and its replacement in the other release."""
@@ -76,6 +76,12 @@ def activate(node: HttpNode, script_set: ScriptSet) -> Answer:
 
 def active(node: HttpNode) -> str:
     return str(node.get("/scripts").json["version"])
+
+
+def switch_scripts(nodes: list[NodeProcess], path: str, version: str) -> None:
+    body = {"version": version} if path == "/scripts/activate" else {}
+    wait_until(lambda: nodes[-1].post(path, body).status == 200, path)
+    wait_until(lambda: all(active(node) == version for node in nodes), "all nodes to use these scripts")
 
 
 def sets(node: HttpNode) -> dict[str, dict[str, Any]]:

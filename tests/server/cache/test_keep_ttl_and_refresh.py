@@ -25,11 +25,11 @@ async def test_refresh_needs_fill_ms(direct_node):
         await direct_node.ask("/cache/get", key="k", refresh=True)
 
 
-async def test_refresh_returns_the_value_with_a_lease_that_supersedes_the_earlier_one(direct_node):
+async def test_refresh_returns_the_value_with_a_lease_whose_put_supersedes_the_earlier_one(direct_node):
     await direct_node.ask("/cache/put", key="k", value=1)
     first, second = [await direct_node.ask("/cache/get", key="k", fill_ms=60_000, refresh=True) for _ in range(2)]
     assert (first["value"], second["value"]) == (1, 1)
     assert "fill_token" not in await direct_node.ask("/cache/get", key="k", fill_ms=60_000, refresh=False)
+    await direct_node.ask("/cache/put", key="k", value=3, fill_token=second["fill_token"])
     with pytest.raises(FillSuperseded):
         await direct_node.ask("/cache/put", key="k", value=2, fill_token=first["fill_token"])
-    await direct_node.ask("/cache/put", key="k", value=3, fill_token=second["fill_token"])

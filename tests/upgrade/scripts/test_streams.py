@@ -9,7 +9,7 @@ from simpul import AsyncSimpul, Simpul, SimpulError, current_job
 from simpul_server.store.lua_build.bundle import shipped
 from tests.client.worker.running import workers_of
 from tests.harness.clients.stream_text import GAP, Item, begin, value
-from tests.harness.nodes.edited_releases import active, stage, upgrade
+from tests.harness.nodes.edited_releases import active, stage, switch_scripts, upgrade
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, RedisServer, founders, running, wait_until
 
@@ -50,12 +50,6 @@ def finish_job(node: NodeProcess, topic: str) -> None:
 def items_of(node: NodeProcess, topic: str) -> list[Item]:
     with Simpul(node.url, timeout=DEADLINE_S) as sp:
         return [item[1:] for item in sp.job(topic, "j").stream()]
-
-
-def switch_scripts(nodes: list[NodeProcess], path: str, version: str) -> None:
-    body = {"version": version} if path == "/scripts/activate" else {}
-    wait_until(lambda: nodes[-1].post(path, body).status == 200, path)
-    wait_until(lambda: all(active(node) == version for node in nodes), "all nodes to use these scripts")
 
 
 @pytest.mark.slow

@@ -46,7 +46,7 @@ interface KeepTtlOption {
 interface RefreshOption {
   /**
    * Computes a new value even if there is one, which other callers get meanwhile. Errors, also those of the cache, are
-   * thrown and keep the old value. A write, a removal or another refresh in the meantime wins.
+   * thrown and keep the old value. A removal in the meantime wins, as does any write but that of an earlier refresh.
    */
   refresh?: boolean;
 }
