@@ -2,6 +2,7 @@
 
 import { explainOldNodes } from "../common/errors";
 import { hide } from "../common/hide";
+import { warnIfMisreadAsTrue, warnOfExtraArgument } from "../common/mistaken-arguments";
 import { newRequestId } from "../common/names";
 import { checkOptions, isCollection, wholeMs } from "../common/options";
 import type { CacheContext } from "./context";
@@ -98,6 +99,7 @@ export class Cache {
     const { ttlMs, tags, ifVersion, evictable, keepTtl } = options;
     const json = writer.encode(key, value);
     if (keepTtl) {
+      warnIfMisreadAsTrue(this.context.transport.log, "keepTtl", keepTtl, "the old expiry stays");
       const storing = writer.put(key, json, options, { if_version: ifVersion, keep_ttl: true });
       return await storing.catch(explainOldNodes("keepTtl", "0.14.0"));
     }
@@ -119,17 +121,27 @@ export class Cache {
    * All get it as decoded JSON: see `Jsonified`. `undefined` is returned, but not stored. If the cache fails, this logs
    * a warning and returns the computed value.
    */
-  async getOrPut<Value>(
+  getOrPut<Value>(
     key: string,
     options: (GetOrPutOptions | OptionsWithTtlFunction<Exclude<Awaited<Value>, undefined>>) & RefreshOption,
     compute: () => Value,
+  ): Promise<Awaited<Value>>;
+  async getOrPut<Value>(
+    key: string,
+    options: (GetOrPutOptions | OptionsWithTtlFunction<never>) & RefreshOption,
+    compute: () => Value,
+    ...extra: unknown[]
   ): Promise<Awaited<Value>> {
-    const { filler, reader } = this.context;
+    const { filler, reader, transport } = this.context;
+    warnOfExtraArgument(transport.log, extra, "getOrPut ignores its fourth argument. Pass all options in the second.");
     const ttlOf = typeof options?.ttlMs === "function" ? (options.ttlMs as TtlFunction) : undefined;
     const fixed = (ttlOf ? { ...options, ttlMs: undefined } : options) as GetOrPutOptions & RefreshOption;
     checkOptions(fixed, ["ttlMs", "tags", "strong", "computeMs", "evictable", "refresh"]);
     if (!ttlOf) checkEvictable(fixed);
-    if (fixed.refresh) return (await filler.refresh(key, fixed, compute, ttlOf)) as Awaited<Value>;
+    if (fixed.refresh) {
+      warnIfMisreadAsTrue(transport.log, "refresh", fixed.refresh, "every such call computes the value");
+      return (await filler.refresh(key, fixed, compute, ttlOf)) as Awaited<Value>;
+    }
     const copy = reader.copyOf(key, Boolean(options.strong));
     if (copy) return copy.value as Awaited<Value>;
     return (await filler.getOrPut(key, fixed, compute, ttlOf)) as Awaited<Value>;

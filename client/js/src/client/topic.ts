@@ -3,6 +3,7 @@
 import type { Schemas } from "../common/api";
 import { explainOldNodes } from "../common/errors";
 import { hide } from "../common/hide";
+import { hasExtraOptions, warnOfExtraArgument } from "../common/mistaken-arguments";
 import { newRequestId } from "../common/names";
 import { checkOptions, checkPositiveInteger, isCollection } from "../common/options";
 import { logHints, noteSubscriptions } from "../queue/hints";
@@ -198,7 +199,13 @@ export class Topic<Data = unknown> {
    * that is in flight or awaits a retry. To remove them all, purge "waiting" first. The topic's subscriptions keep
    * their messages: purge each with `sp.topic(name, { subscription }).purge()`.
    */
-  async purge(which: PurgeTarget = "ready"): Promise<number> {
+  purge(which?: PurgeTarget): Promise<number>;
+  async purge(which: PurgeTarget = "ready", ...extra: unknown[]): Promise<number> {
+    const advice = "To remove only some messages, find them with search(), and call purge({ ids }).";
+    if (hasExtraOptions(extra)) {
+      throw new TypeError(`purge takes one argument, and no options after it. ${advice} Nothing was removed.`);
+    }
+    warnOfExtraArgument(this.context.log, extra, `purge ignores its second argument. ${advice}`);
     const target = (
       typeof which === "string" ? { state: which } : selection(which, ["ids", "group"])
     ) as Schemas["PurgeRequest"];
@@ -210,15 +217,20 @@ export class Topic<Data = unknown> {
    * Makes the delayed messages with these ids ready now, and returns how many. This does not end a sleep or a wait of
    * a durable job: that job is counted, runs, and is delayed again.
    */
-  async kick(which: Ids | { ids: Ids }): Promise<number> {
+  kick(which: Ids | { ids: Ids }): Promise<number>;
+  async kick(which: Ids | { ids: Ids }, ...extra: unknown[]): Promise<number> {
     const isObject = typeof which === "object" && which !== null;
     const { ids }: { ids?: unknown } = isObject ? selection(which, ["ids"]) : {};
     if (!Array.isArray(ids)) throw new TypeError('kick takes a list of ids: kick(["reminder-7"])');
+    warnOfExtraArgument(this.context.log, extra, "kick ignores its second argument: the messages become ready now.");
     return await kick(this.context.transport, this.source, ids as string[]);
   }
 
   /** Makes dead letters ready again. Takes options, or only the ids. An empty list of ids redrives nothing. */
-  async redrive(which: Ids | (Omit<RedriveOptions, "ids"> & { ids?: Ids }) = {}): Promise<Redriven> {
+  redrive(which?: Ids | (Omit<RedriveOptions, "ids"> & { ids?: Ids })): Promise<Redriven>;
+  async redrive(which: object = {}, ...extra: unknown[]): Promise<Redriven> {
+    const warning = "redrive ignores its second argument. Pass one object, as in redrive({ ids, restart: true }).";
+    warnOfExtraArgument(this.context.log, extra, warning);
     const options: RedriveOptions = selection(which, ["ids", "max", "group", "to", "restart"]);
     const request = { ...this.source, ...options, restart: options.restart || undefined };
     return await redrive(this.context.transport, request);

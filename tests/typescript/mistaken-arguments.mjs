@@ -1,0 +1,75 @@
+// Arguments that users of other libraries would guess. test_node_programs.py runs this with a real node.
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { test } from "node:test";
+import { inspect } from "node:util";
+
+import { client } from "./helpers.mjs";
+
+const MISREAD = [30, 0.5, -1, 30n, "30", "5m", "false", "0", "No", " off", () => false, { minutes: 5 }];
+const MEANT = [true, 1, "true", "1", "yes", "no-cache", ["changed"], false, 0, "", null, undefined];
+
+function assertWarnings(log, ...patterns) {
+  assert.equal(log.warnings.length, patterns.length, inspect(log.warnings));
+  patterns.forEach((pattern, at) => assert.match(log.warnings[at], pattern));
+}
+
+async function topicWithMessage(t, options) {
+  const { sp, log } = client(t);
+  const topic = sp.topic(randomUUID());
+  await topic.publish(1, { id: "a", ...options });
+  return { topic, log };
+}
+
+for (const value of [...MISREAD, ...MEANT]) {
+  const warnings = MISREAD.includes(value) ? [/^refresh: .* counts as true/, /^keepTtl: .* counts as true/] : [];
+  test(`refresh and keepTtl of ${inspect(value)} keep their effect, with ${warnings.length} warnings`, async (t) => {
+    const { sp, log } = client(t);
+    for (const key of [randomUUID(), randomUUID()]) {
+      await sp.cache.put(key, "old");
+      assert.equal(await sp.cache.getOrPut(key, { refresh: value }, () => "new"), value ? "new" : "old");
+      const putting = sp.cache.put(`${key}:missing`, 1, { keepTtl: value });
+      await (value ? assert.rejects(putting, { code: "key_absent" }) : putting);
+    }
+    assertWarnings(log, ...warnings);
+  });
+}
+
+for (const options of [{ olderThanMs: 0 }, { ids: ["b"] }, { limit: null, signal: AbortSignal.abort() }, ["b"]]) {
+  test(`purge refuses the second argument ${JSON.stringify(options)} and removes nothing`, async (t) => {
+    const { topic } = await topicWithMessage(t);
+    await assert.rejects(topic.purge("ready", options), /TypeError: purge takes one argument.*Nothing was removed/);
+    assert.equal((await topic.counts()).ready, 1);
+  });
+}
+
+test("purge accepts a signal, undefined options and the arguments of map without a warning", async (t) => {
+  const { signal } = new AbortController();
+  for (const extra of [[{ signal }], [signal], [{ olderThanMs: undefined }], [null], [1, ["dead", "ready"]]]) {
+    const { topic, log } = await topicWithMessage(t);
+    assert.equal(await topic.purge("ready", ...extra), 1);
+    assertWarnings(log);
+  }
+});
+
+test("purge ignores an age, a date or a second state with one warning", async (t) => {
+  for (const second of [60_000, new Date(), "dead"]) {
+    const { topic, log } = await topicWithMessage(t);
+    assert.deepEqual([await topic.purge("ready", second), await topic.purge("ready", second)], [1, 0]);
+    assertWarnings(log, /^purge ignores/);
+  }
+});
+
+test("kick and redrive ignore options after the ids with a warning", async (t) => {
+  const { topic, log } = await topicWithMessage(t, { delayMs: 600_000 });
+  assert.equal(await topic.kick(["a"], { delayMs: 5000 }), 1);
+  assert.equal((await topic.redrive([], { restart: true })).redriven, 0);
+  assertWarnings(log, /^kick ignores/, /^redrive ignores/);
+});
+
+test("getOrPut ignores options after its function with a warning", async (t) => {
+  const { sp, log } = client(t);
+  await sp.cache.put("late options", "old");
+  assert.equal(await sp.cache.getOrPut("late options", {}, assert.fail, { refresh: true }), "old");
+  assertWarnings(log, /^getOrPut ignores/);
+});
