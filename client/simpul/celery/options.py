@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sized
 from functools import cache
 from typing import Any, NamedTuple
 
@@ -36,11 +36,23 @@ def options_of(given: Mapping[str, Any]) -> Options:
     first_priority = given.get("first_priority", 9)
     if first_priority not in (0, 9):
         raise ImproperlyConfigured(f"first_priority: {first_priority!r} is neither 9 nor 0")
+    steps = given.get("priority_steps")
+    if "first_priority" not in given and isinstance(steps, Sized) and len(steps) > 1:
+        _warn_of_reversed_priorities()
     return Options(
         visibility_timeout=_seconds(given, "visibility_timeout", 30.0, _VISIBILITY_S_MIN, _VISIBILITY_S_MAX),
         first_priority=first_priority,
         queue_cycle=_cycle_class(given.get("queue_order_strategy") or "round_robin"),
         revoke_expires=_seconds(given, "revoke_expires", KEPT_S, 0, _TTL_S_MAX),
+    )
+
+
+@cache
+def _warn_of_reversed_priorities() -> None:
+    _log.warning(
+        "broker_transport_options has priority_steps, an option for Redis, where priority 0 runs first. Simpul runs "
+        'priority 9 first, so your priorities are reversed. Add "first_priority": 0 to keep the order of Redis, or 9 '
+        "if this order is intended. This is logged once."
     )
 
 

@@ -22,6 +22,7 @@ from kombu.exceptions import EncodeError, OperationalError
 from simpul import NoAnswer, Simpul
 from simpul.blocking.connections import Connections
 from simpul.celery.address import Address, address_of
+from simpul.celery.options import _warn_of_reversed_priorities
 from simpul.celery.revocations import KEPT_S
 
 from tests.celery.workers import EXTENDS_EARLY, LONG_VISIBILITY, Project, url_of, wait_for_extensions
@@ -96,6 +97,24 @@ def test_priorities_count_from_either_end(nodes, first, order):
         for priority in (5, 0, 9):
             queue.put(priority, priority=priority)
         assert [queue.get_nowait().payload for _ in order] == order
+
+
+@pytest.mark.parametrize(
+    ("options", "warnings"),
+    [
+        ({"priority_steps": list(range(10))}, 1),
+        ({"priority_steps": [0, 9], "first_priority": 0}, 0),
+        ({"priority_steps": [0, 9], "first_priority": 9}, 0),
+        ({"priority_steps": [0]}, 0),
+        ({"queue_order_strategy": "priority"}, 0),
+    ],
+)
+def test_priority_steps_of_redis_warn_once_without_first_priority(nodes, options, warnings, caplog):
+    _warn_of_reversed_priorities.cache_clear()
+    for _ in range(2):
+        with Connection(url_of(nodes), transport_options=options) as connection:
+            connection.channel()
+    assert sum("priority_steps" in message for message in caplog.messages) == warnings
 
 
 def test_a_task_that_is_not_due_stays_with_the_cluster(project, sp):
