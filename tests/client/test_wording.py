@@ -133,6 +133,22 @@ MISNAMED: list[tuple[Callable[[Any], object], str]] = [
     (lambda sp: sp.correct_rate_limit("", tokens=5), r"tokens: use cost\."),
     (lambda sp: sp.task(catchup=False), r"catchup: use missed\."),
     (lambda sp: sp.atomic().put("a", 1, ex=3), r"ex: use ttl\."),
+    (lambda sp: sp.job("a", "j").stream(timeout=5), r"timeout: it reads until the job ends\. To stop earlier"),
+    (lambda sp: sp.job("a", "j").stream(block_ms=5), r"block_ms: it reads until the job ends\."),
+    (lambda sp: sp.job("a", "j").stream(last_event_id="1"), r"last_event_id: use after\."),
+    (lambda sp: sp.job("a", "j").stream(key="a"), r"key\. It has after"),
+    (lambda sp: sp.job("a", "j").cancel(wait=True), r"wait\. It has no arguments"),
+    (lambda sp: sp.topic("a").kick(id="j"), r"id: use ids \(a list\)\."),
+    (lambda sp: sp.topic("a").purge(job_id="j"), r"job_id: use ids \(a list\)\."),
+    (lambda sp: sp.topic("a").redrive(message_ids=["j"]), r"message_ids: use ids \(a list\)\."),
+    (lambda sp: sp.topic("a").kick(["j"], delay=5), r"delay\. It has ids"),
+    (lambda sp: sp.topic("a").kick(10), r"ids: give a list of strings, not int"),
+    (lambda sp: sp.topic("a").kick(sp.job("a", "j")), r"ids: give a list of strings, not \w*Job"),
+    (lambda sp: sp.get("a", timeout=1), r"timeout\. It has key"),
+    (lambda sp: sp.get_or_put("a", int, force=True), r"force: use refresh\."),
+    (lambda sp: sp.get_or_put("a", int, refresh_after=30), r"refresh_after: use ttl\."),
+    (lambda sp: sp.cached("a", ttl=1, refresh=30), r"refresh: call refresh\(\.\.\.\) on the cached function"),
+    (lambda sp: sp.lock("a", retries=3), r"retries\. It has "),
 ]
 
 

@@ -13,6 +13,7 @@ from simpul.cache import cache_calls, filling, listing
 from simpul.cache.cache_calls import Entry
 from simpul.cache.caching import Caching
 from simpul.cache.changes import changes
+from simpul.cache.misread_flags import warn_if_misread_as_true
 from simpul.cache.rate_limit import (
     RateLimit,
     RateLimitsVerdict,
@@ -113,6 +114,7 @@ class AsyncCacheClient(AsyncBaseClient):
         """
         request = cache_calls.put_request(key, value, ttl=ttl, tags=tags, if_version=if_version)
         if keep_ttl:
+            warn_if_misread_as_true("keep_ttl", keep_ttl, "the old expiry stays")
             reply = await self._run(self._cache_writer.write_keeping_ttl(request, evictable=evictable))
         else:
             require_ttl(ttl, evictable=evictable)
@@ -182,6 +184,8 @@ class AsyncCacheClient(AsyncBaseClient):
         With `refresh`, it calls `make` even if there is a value, and replaces that value.
         """
         require_ttl(ttl, evictable=evictable)
+        if refresh:
+            warn_if_misread_as_true("refresh", refresh, "every such call computes the value")
         compute_s = to_seconds(compute)
         lookup = filling.value_or_lease(self._cache_reader, key, compute_s, strong=strong, refresh=refresh)
         read, has_waited = await self._run(lookup)

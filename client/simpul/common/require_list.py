@@ -17,7 +17,11 @@ def require_list(field: str, values: Iterable[str]) -> list[str]:
     """Raises TypeError for a string, which would otherwise be taken for a list of its letters."""
     if isinstance(values, str):
         raise TypeError(f'{field}: give a list, as ["{values}"]')
-    return list(values)
+    try:
+        iterator = iter(values)
+    except TypeError as error:
+        raise TypeError(f"{field}: give a list of strings, not {type(values).__name__}") from error
+    return list(iterator)
 
 
 def require_values(field: str, values: Iterable[Value]) -> list[Value]:
