@@ -6,8 +6,11 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, nullcontext, suppress
 from contextvars import Context, copy_context
+from dataclasses import dataclass
+from pathlib import Path
 from typing import Any
 
+import msgspec
 import pytest
 from opentelemetry.sdk.trace import TracerProvider
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
@@ -162,6 +165,32 @@ def test_value_that_cannot_be_stored_is_a_gap_with_one_warning(
     sp.drain()
     assert items_of(job) == [begin(None), value(None, largest), GAP, GAP, value(None, 1)]
     assert len(warnings_of(job, caplog)) == 1
+
+
+@dataclass
+class _Line:
+    text: bytes
+
+
+@pytest.mark.parametrize(
+    ("emitted", "read", "warning_count"),
+    [
+        pytest.param(b"line", "bGluZQ==", 1, id="bytes"),
+        pytest.param(bytearray(b"line"), "bGluZQ==", 1, id="bytearray"),
+        pytest.param(memoryview(b"line"), "bGluZQ==", 1, id="memoryview"),
+        pytest.param({"stdout": [(1, b"line")]}, {"stdout": [[1, "bGluZQ=="]]}, 1, id="nested"),
+        pytest.param(_Line(b"line"), {"text": "bGluZQ=="}, 1, id="dataclass"),
+        pytest.param({"audio": "bGluZQ=="}, {"audio": "bGluZQ=="}, 0, id="encoded by the job"),
+        pytest.param({Path("a"): msgspec.Raw(b"1")}, {"a": 1}, 0, id="raw JSON"),
+    ],
+)
+def test_bytes_arrive_as_base64_with_one_warning(
+    sp: SimpulFixture, caplog: pytest.LogCaptureFixture, emitted: Any, read: Any, warning_count: int
+) -> None:
+    job = sp.task("t", keep=60, name="talk")(lambda: say(emitted, emitted)).enqueue()
+    sp.drain()
+    assert items_of(job) == [begin(None), value(None, read), value(None, read)]
+    assert ["Base64" in warning for warning in warnings_of(job, caplog)] == [True] * warning_count
 
 
 def test_value_that_the_node_refuses_is_a_gap(sp: SimpulFixture) -> None:
