@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { AsyncResource } from "node:async_hooks";
 import { getEventListeners, once } from "node:events";
 import { test } from "node:test";
+import { setImmediate as nextIteration, setTimeout as delay } from "node:timers/promises";
 
 import { currentJob, JobFailed, Reject } from "simpul";
 import superjson from "superjson";
@@ -228,8 +229,9 @@ test("a callback that emits after its job has returned causes no gap", async (t)
 });
 
 test("a flood keeps its newest values after a gap", async (t) => {
-  const { job } = await durable(t, ({ emit }) => range(100_000).forEach(emit));
+  const { job, log } = await durable(t, ({ emit }) => range(100_000).forEach(emit));
   const lines = await read(job);
+  assert.match(String(log.warnings), /emits faster/);
   const kept = lines.slice(lines.lastIndexOf("gap") + 1);
   const all = range(100_000).map((value) => `null: ${value}`);
   assert.ok(kept.length > 20_000 && kept.length < 30_000);
@@ -368,18 +370,109 @@ for (const [title, response, warning, hasGap] of [
 
 test("a batch without a response delays only the first step, and each step stores a gap", async (t) => {
   shorten(t, "steps/run", "BRIEF_WAIT_MS", 1);
+  shorten(t, "steps/run", "FLUSH_WAIT_MS", 2);
   const responded = gate();
   const handle = async ({ step, emit, retrying }) => {
     await step("a", () => emit(1));
     internals("steps/run").BRIEF_WAIT_MS = 10 * HANG_MS;
     await retrying({ attempts: 1 }).step("b", () => emitAndThrow(2));
   };
-  const { sent, requests } = await mockWorker(t, handle, { "/queue/emit": () => responded.opened });
+  const { sent, requests, log } = await mockWorker(t, handle, { "/queue/emit": () => responded.opened });
   await sent("/queue/ack");
   responded.open(STORED);
   for (const path of ["/queue/step", "/queue/fail-step"]) assert.equal((await sent(path)).body.stream_gap, true);
   await until(() => bodiesOf(requests, "/queue/emit").length === 2);
+  assert.equal(log.warnings.filter((warning) => /gap in its stream.*not stored/.test(warning)).length, 1);
 });
+
+/** Only the node's response, the time limit, an interruption or a stop ends a flush. */
+function withPatientFlush(t) {
+  shorten(t, "steps/run", "BRIEF_WAIT_MS", 0);
+  shorten(t, "steps/run", "FLUSH_WAIT_MS", 10 * HANG_MS);
+}
+
+/** A response that comes at the end of the test. Without any, the client's retries would keep the process alive. */
+function heldResponse(t) {
+  const response = gate();
+  t.after(() => {
+    response.open(refusal(409, "already_acked"));
+    return nextIteration();
+  });
+  return response.opened;
+}
+
+test("a stall beyond the brief wait causes no gap", async (t) => {
+  withPatientFlush(t);
+  const handle = ({ step, emit }) => step("a", () => emit(1));
+  const { sent, log } = await mockWorker(t, handle, { "/queue/emit": () => delay(100, STORED) });
+  await sent("/queue/ack");
+  assert.deepEqual([(await sent("/queue/step")).body.stream_gap, log.warnings], [undefined, []]);
+});
+
+test("the long flushes of a run share a tenth of its time limit", async (t) => {
+  withPatientFlush(t);
+  const { now } = internals("common/clock");
+  const stallMs = 2 * HANG_MS;
+  const held = heldResponse(t);
+  const respond = ({ number }) => {
+    if (number > 1) return held;
+    shorten(t, "common/clock", "now", () => now() + stallMs - 1);
+    return STORED;
+  };
+  const handle = async ({ step, emit }) => {
+    for (const name of ["a", "b"]) await step(name, () => emit(name));
+  };
+  const options = { timeLimitMs: 10 * stallMs, visibilityMs: 10 * stallMs };
+  const { sent, requests } = await mockWorker(t, handle, { "/queue/emit": respond }, options);
+  await sent("/queue/ack");
+  const gaps = bodiesOf(requests, "/queue/step").map((body) => body.stream_gap);
+  assert.deepEqual(gaps, [undefined, true]);
+});
+
+for (const cause of ["a cancel", "a stop", "an earlier stop"]) {
+  test(`${cause} ends the flush, and the finished step is stored`, async (t) => {
+    withPatientFlush(t);
+    const emitted = gate();
+    const held = heldResponse(t);
+    const handle = ({ step, emit }) =>
+      step("a", () => {
+        if (cause === "an earlier stop") void worker.stop();
+        emit(1);
+      });
+    const { sent, worker } = await mockWorker(t, handle, {
+      "/queue/emit": () => held,
+      "/queue/heartbeat": () => (cause === "a cancel" ? emitted.opened : undefined),
+    });
+    await sent("/queue/emit");
+    emitted.open([200, { cancelling: [{ id: "a" }] }]);
+    if (cause === "a stop") void worker.stop();
+    assert.equal((await sent("/queue/step")).body.stream_gap, true);
+  });
+}
+
+test("a job that exceeds its time limit while it emits gets no warning about a gap", async (t) => {
+  const held = heldResponse(t);
+  const handle = ({ emit }) => {
+    emit(1);
+    return NEVER;
+  };
+  const { sent, log } = await mockWorker(t, handle, { "/queue/emit": () => held }, { timeLimitMs: 1 });
+  await Promise.all([sent("/queue/emit"), sent("/queue/nack")]);
+  assert.doesNotMatch(String(log.warnings), /gap/);
+});
+
+for (const [title, value, warning] of [
+  ["a Buffer", Buffer.from("line"), /binary data \(Buffer\).*Decode/],
+  ["a nested Uint8Array", { stdout: [new Uint8Array(1)] }, /binary data \(Uint8Array\).*Decode/],
+  ["an ArrayBuffer", new ArrayBuffer(1), /has a gap.*ArrayBuffer/],
+]) {
+  test(`a job that emits ${title} gets one warning`, async (t) => {
+    const { job, log } = await durable(t, ({ emit }) => [value, value].forEach(emit));
+    await job.result();
+    assert.equal(log.warnings.length, 1);
+    assert.match(log.warnings[0], warning);
+  });
+}
 
 test("a stream works with fake timers, and no timer or abandoned reader keeps the process alive", async () => {
   const printed = await output(`

@@ -30,6 +30,8 @@ from simpul.transport.flow_driver import run_flow, run_flow_async
 PATIENCE_S_MIN = 30.0
 """A run waits for a leftover step as long as its worker's visibility timeout, but at least this many seconds."""
 BRIEF_WAIT_S = 1.0
+FLUSH_WAIT_S = 5.0
+"""How long a run waits for the unsent items of its stream, before it continues with a gap."""
 _TIME_LIMIT_MARGIN_S = 1.0
 """A wait for leftover steps ends this long before the time limit, so that the job keeps its function's outcome."""
 _UNWIND_S = 2.0
@@ -52,6 +54,8 @@ class Run:
     emitter: Emitter | None = None
     """Only if the job has emitted, in this run or an earlier one."""
     _has_extended_time_limit = False
+    _long_flushes_s = 0.0
+    """The total duration of the flushes that have outlasted the brief wait."""
 
     def __init__(
         self, attempt: Attempt, client: RuntimeClient, visibility_s: float, *, eager_timeouts: bool = False
@@ -181,12 +185,23 @@ class Run:
             self.emitter.void(step.name)
 
     def flush_stream(self) -> Flow[bool]:
-        """Returns False if items may be missing without a gap. The wait never makes the job exceed its time limit."""
+        """Returns False if items may be missing without a gap.
+
+        The wait ends before the time limit. Each flush gets the brief wait, and the longer ones share a tenth of that
+        limit, so that they do not add up to it in a job with many steps.
+        """
         if self.emitter is None:
             return True
         left_s, margin_s = self._time_left()
-        timeout_s = min(self.brief_wait_s, left_s - margin_s / 2)
-        return (yield from self.emitter.sender.flush(timeout_s))
+        brief_s = self.brief_wait_s
+        budget_s = (self.attempt.time_limit_s or math.inf) / 10 - self._long_flushes_s
+        wait_s = max(brief_s, min(FLUSH_WAIT_S, budget_s))
+        began_at = steady_s()
+        is_flushed = yield from self.emitter.sender.flush(min(wait_s, left_s - margin_s / 2), brief_s)
+        waited_s = steady_s() - began_at
+        if waited_s > brief_s:
+            self._long_flushes_s += waited_s
+        return is_flushed
 
     def finish_stream(self, *, is_done: bool) -> Flow[None]:
         """Stores the last items before the delivery ends, with an ack if `is_done`."""

@@ -76,6 +76,11 @@ export class Emitter {
     this.sender.setComplete(isDone);
   }
 
+  warnOfStall(waitedMs: number): void {
+    const detail = `${(waitedMs / 1000).toFixed(1)} s. Check the latency of the nodes and the network, or emit less.`;
+    this.warn("may have a gap in its stream, because its values were not stored within ", detail);
+  }
+
   /** Logs each problem once for a task. */
   warn(problem: string, detail = ""): void {
     const { label, message } = this.owner;

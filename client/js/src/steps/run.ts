@@ -25,6 +25,8 @@ import { CallErrors } from "./unawaited";
 /** A run waits for a step for the visibility timeout, but at least this long. */
 export const STEP_WAIT_MS_MIN = 30_000;
 export const BRIEF_WAIT_MS = 1_000;
+/** How long a run waits for the unsent items of its stream, before it continues with a gap. */
+export const FLUSH_WAIT_MS = 5_000;
 /** How long a step has to react to its aborted signal. */
 export const UNWIND_MS = 2_000;
 /** Waits for steps end this long before the time limit, but at most a tenth of it, so the job keeps its outcome. */
@@ -107,6 +109,9 @@ export class Run {
   private readonly phases = new Map<Scope, Phase>();
   private readonly lockReleases: Promise<void>[] = [];
   private interruptedAt = Infinity;
+  private isWorkerStopping = false;
+  /** The total duration of the flushes that have outlasted the brief wait. */
+  private longFlushesMs = 0;
   /** Since when the run has waited for code that a cancel or the time limit has made it leave behind. */
   private leftBehindAt: number | undefined;
   private hasTimedOutAttempt = false;
@@ -252,11 +257,24 @@ export class Run {
     if (!this.suspension && this.owner.interruption?.code !== "job_cancelled") this.emitter?.void(step.name);
   }
 
-  /** Returns false if items may be missing without a gap. The wait never makes the job exceed its time limit. */
+  /**
+   * Returns false if items may be missing without a gap. The wait ends before the time limit. Each flush gets the brief
+   * wait, and the longer ones share a tenth of that limit, so that they do not add up to it in a job with many steps.
+   */
   async flushStream(): Promise<boolean> {
     if (!this.emitter) return true;
     const leftMs = this.root.startedAt + this.settings.timeLimitMs - this.timeLimitMarginMs / 2 - now();
-    const isFlushed = await this.emitter.sender.flush(Math.min(this.briefWaitMs, leftMs));
+    const briefMs = this.briefWaitMs;
+    const budgetMs = this.settings.timeLimitMs / 10 - this.longFlushesMs;
+    const waitMs = Math.max(briefMs, Math.min(FLUSH_WAIT_MS, budgetMs));
+    const isHurried = () => this.isWorkerStopping || this.owner.interruption !== undefined;
+    const beganAt = now();
+    const isFlushed = await this.emitter.sender.flush({ timeoutMs: Math.min(waitMs, leftMs), briefMs, isHurried });
+    const waitedMs = now() - beganAt;
+    if (waitedMs > briefMs) this.longFlushesMs += waitedMs;
+    // Past the time limit a flush does not wait at all, so its failure says nothing about the nodes.
+    const isPastTimeLimit = this.owner.interruption?.code === "time_limit_exceeded";
+    if (this.emitter.sender.isStalled && !isPastTimeLimit) this.emitter.warnOfStall(waitedMs);
     return isFlushed && !this.emitter.hasLateValues;
   }
 
@@ -272,6 +290,13 @@ export class Run {
   onInterrupted(): void {
     this.interruptedAt = Math.min(this.interruptedAt, now());
     this.root.changed.notify();
+    this.emitter?.sender.wake();
+  }
+
+  /** The stop timeout requeues the job at once, so a finished step must be stored before it expires. */
+  onWorkerStopping(): void {
+    this.isWorkerStopping = true;
+    this.emitter?.sender.wake();
   }
 
   onStepFailed(name: string, error: unknown): void {

@@ -8,9 +8,10 @@ const ITEM_BYTES_MIN = 40;
 
 export class StreamBuffer {
   addedCount = 0;
+  /** Whether items were dropped since the last batch. */
+  hasOverflowed = false;
   private entries: { item: string | undefined; bytes: number }[] = [];
   private bytes = 0;
-  private hasOverflowed = false;
 
   get length(): number {
     return this.entries.length;

@@ -12,6 +12,7 @@ export const INTERVAL_MS = 100;
 const NEEDS_UPGRADE =
   "emits values that are dropped, because streams need release 0.14.0 on all nodes, with its scripts.";
 const NEEDS_KEEP = "emits values that are dropped. A stream needs `keepMs`, or the topic's setting `keep_finished_ms`.";
+const OVERFLOWED = "has a gap in its stream, because it emits faster than the worker can send. Emit less.";
 const DELIVERY_ENDED = [
   "already_acked",
   "receipt_expired",
@@ -27,6 +28,13 @@ interface SenderHooks {
   /** Gets the steps whose values in the stream no longer count. */
   voidStale(steps: StepName[]): void;
   warn(problem: string, detail?: string): void;
+}
+
+interface FlushLimits {
+  timeoutMs: number;
+  /** The shorter timeout that applies once `isHurried`. Call `wake` when that changes. */
+  briefMs: number;
+  isHurried: () => boolean;
 }
 
 export class StreamSender {
@@ -74,14 +82,28 @@ export class StreamSender {
    * Waits until the items so far are stored, and returns whether they are, or a gap in their place. It does not wait
    * again for a request that has outlasted a flush.
    */
-  async flush(timeoutMs: number): Promise<boolean> {
+  async flush({ timeoutMs, briefMs, isHurried }: FlushLimits): Promise<boolean> {
     const target = this.buffer.addedCount;
     this.awaitedCount = target;
     this.changed.notify();
-    if (this.settledCount !== this.stalledCount) await this.waitUntil(() => this.settledCount >= target, timeoutMs);
-    if (this.settledCount >= target) return !this.owesGap;
+    const isSettled = () => this.settledCount >= target;
+    if (!this.isStalled) {
+      const endsAt = now() + timeoutMs;
+      await this.waitUntil(isSettled, Math.min(briefMs, timeoutMs));
+      await this.waitUntil(() => isSettled() || isHurried(), endsAt - now());
+    }
+    if (isSettled()) return !this.owesGap;
     this.stalledCount = this.settledCount;
     return false;
+  }
+
+  /** Whether a flush has timed out, and no request has ended since. */
+  get isStalled(): boolean {
+    return this.settledCount === this.stalledCount;
+  }
+
+  wake(): void {
+    this.changed.notify();
   }
 
   start(): void {
@@ -96,6 +118,7 @@ export class StreamSender {
   private async sendAll(): Promise<void> {
     this.isSending = true;
     while (this.buffer.length > 0) {
+      if (this.buffer.hasOverflowed) this.hooks.warn(OVERFLOWED);
       const items = this.buffer.takeBatch();
       const endCount = this.buffer.addedCount - this.buffer.length;
       const staleSteps = await this.send(items);

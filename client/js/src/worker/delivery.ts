@@ -141,6 +141,10 @@ export class Delivery {
     );
   }
 
+  onWorkerStopping(): void {
+    this.run?.onWorkerStopping();
+  }
+
   cancel(): void {
     this.interrupt(new SimpulError("job_cancelled", `${this.label} was cancelled.`, "Stop its work."));
   }

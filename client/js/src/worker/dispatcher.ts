@@ -121,6 +121,7 @@ export class Dispatcher {
   /** Starts no more functions. */
   stop(): void {
     this.stopping.abort();
+    for (const delivery of this.running.keys()) delivery.onWorkerStopping();
     this.changed.notify();
   }
 

@@ -26,7 +26,8 @@ class StreamBuffer:
     def __init__(self) -> None:
         self._entries = deque[_Entry]()
         self._bytes = 0
-        self._has_overflowed = False
+        self.has_overflowed = False
+        """Whether items were dropped since the last batch."""
         self.added_count = 0
 
     def __len__(self) -> int:
@@ -44,11 +45,11 @@ class StreamBuffer:
         self.added_count += 1
         while self._bytes > STREAM_BYTES_MAX:
             self._bytes -= self._entries.popleft().size
-            self._has_overflowed = True
+            self.has_overflowed = True
 
     def take_batch(self) -> list[EmittedItem]:
-        items = [GAP] if self._has_overflowed else []
-        self._has_overflowed = False
+        items = [GAP] if self.has_overflowed else []
+        self.has_overflowed = False
         batch_bytes = 0
         while self._entries and batch_bytes < _BATCH_BYTES:
             entry = self._entries.popleft()

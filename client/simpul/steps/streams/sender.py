@@ -5,15 +5,18 @@ from __future__ import annotations
 import asyncio
 import threading
 from collections.abc import Callable
+from contextlib import suppress
 from contextvars import copy_context
 from typing import NamedTuple
 
 import msgspec
 
 from simpul.api_types import EmitRequest, Emitted, EmittedItem
+from simpul.common.clock import steady_s
 from simpul.common.process import start_thread
+from simpul.error import JobCancelled, TimeLimitExceeded
 from simpul.errors import AlreadyAcked, MessageNotKept, NotFound, ReceiptExpired, ReceiptSuperseded, SubscriptionUnknown
-from simpul.queue.message import Attempt
+from simpul.queue.message import Attempt, WorkerStopped
 from simpul.queue.settling import delivery_of
 from simpul.steps.effects import Wait, Waiters
 from simpul.steps.streams.buffer import StreamBuffer
@@ -22,6 +25,13 @@ from simpul.transport.call import Flow, call
 
 INTERVAL_S = 0.1
 """The first item is sent at once. Then a run sends one request in this time, unless it flushes or fills a batch."""
+_INTERRUPTION_POLL_S = 0.1
+"""How often a long flush checks for an interruption. A child process is not notified of one."""
+_FLUSH_TIMED_OUT = (
+    "may have a gap in its stream, because its values were not stored within %.1f s. Check the latency of the nodes "
+    "and the network, or emit less."
+)
+_OVERFLOWED = "has a gap in its stream, because it emits faster than the worker can send. Emit less."
 _NEEDS_UPGRADE = "emits values that are dropped, because streams need release 0.14.0 on all nodes, with its scripts."
 _DELIVERY_ENDED = (AlreadyAcked, ReceiptExpired, ReceiptSuperseded, SubscriptionUnknown)
 _background: set[asyncio.Task[None]] = set()
@@ -34,6 +44,7 @@ class _Batch(NamedTuple):
     request: EmitRequest
     end_count: int
     """How many of the run's items are in this batch or before it."""
+    follows_overflow: bool
 
 
 class StreamSender:
@@ -78,20 +89,33 @@ class StreamSender:
         self._is_closed = True
         self._waiters.notify()
 
-    def flush(self, timeout_s: float) -> Flow[bool]:
+    def flush(self, timeout_s: float, brief_s: float) -> Flow[bool]:
         """Waits until the items so far are stored, and returns whether they are, or a gap in their place. It does not
-        wait again for a request that has outlasted a flush.
+        wait again for a request that has outlasted a flush. An interrupted job waits only for `brief_s`.
         """
         with self._lock:
             target = self._buffer.added_count
             self._awaited_count = target
         if self._settled_count < target and self._settled_count != self._stalled_count:
             self._waiters.notify()
-            yield Wait(self._waiters, lambda: self._settled_count >= target, timeout_s)
+            yield from self._wait_until_settled(target, timeout_s, brief_s)
         if self._settled_count < target:
             self._stalled_count = self._settled_count
             return False
         return not self._owes_gap
+
+    def _wait_until_settled(self, target: int, timeout_s: float, brief_s: float) -> Flow[None]:
+        def is_settled() -> bool:
+            return self._settled_count >= target
+
+        began_at = steady_s()
+        yield Wait(self._waiters, is_settled, min(brief_s, timeout_s))
+        while not is_settled():
+            waited_s = steady_s() - began_at
+            if waited_s >= timeout_s or self._attempt.poll_interruption() or self._attempt.is_past_stop_timeout:
+                self._warn(_FLUSH_TIMED_OUT, waited_s)
+                return
+            yield Wait(self._waiters, is_settled, min(_INTERRUPTION_POLL_S, timeout_s - waited_s))
 
     def start(self, on_stale_steps: _OnStaleSteps) -> None:
         """Makes sure that a thread or a task empties the buffer. That has the caller's context, and so its trace."""
@@ -110,7 +134,7 @@ class StreamSender:
             else:
                 self._loop.call_soon_threadsafe(self._create_task, sending)
         except RuntimeError as error:  # no further thread can start, or the loop is closed
-            self._attempt.warn_once("has a gap in its stream: %s", error)
+            self._warn("has a gap in its stream: %s", error)
             self._give_up()
 
     def _create_task(self, sending: Flow[None]) -> None:
@@ -120,6 +144,8 @@ class StreamSender:
 
     def _send_all(self, on_stale_steps: _OnStaleSteps) -> Flow[None]:
         while (batch := self._take_batch()) is not None:
+            if batch.follows_overflow:
+                self._warn(_OVERFLOWED)
             reply = yield from self._send(batch.request)
             if reply is not None and reply.stale_steps:
                 on_stale_steps(reply.stale_steps)
@@ -138,12 +164,13 @@ class StreamSender:
             if not self._buffer:
                 self._is_sending = False
                 return None
+            follows_overflow = self._buffer.has_overflowed
             items = self._buffer.take_batch()
             self._batch_number += 1
             has_more = bool(self._buffer) or not self._is_complete
             delivery = delivery_of(self._attempt.message)
             request = EmitRequest(number=self._batch_number, items=items, more=has_more or None, **delivery)
-            return _Batch(request, self._buffer.added_count - len(self._buffer))
+            return _Batch(request, self._buffer.added_count - len(self._buffer), follows_overflow)
 
     def _send(self, request: EmitRequest) -> Flow[Emitted | None]:
         """A batch that fails is not repeated. The node sees the skipped number, and stores a gap."""
@@ -155,22 +182,27 @@ class StreamSender:
             return None
         self._owes_gap = reply.reason == "script_absent"
         if reply.reason == "script_absent":
-            self._attempt.warn_once(_NEEDS_UPGRADE)
+            self._warn(_NEEDS_UPGRADE)
         elif reply.dropped:
-            self._attempt.warn_once("has a gap in its stream, because Redis is nearly full.")
+            self._warn("has a gap in its stream, because Redis is nearly full.")
         return reply
 
     def _on_error(self, error: Exception) -> None:
         self._owes_gap = True
         if isinstance(error, MessageNotKept):
-            self._attempt.warn_once("emits values that are dropped. A stream needs `keep` on the task or the topic.")
+            self._warn("emits values that are dropped. A stream needs `keep` on the task or the topic.")
             self._give_up()
         elif isinstance(error, _DELIVERY_ENDED) or self._is_closed:
             self._give_up()
         elif isinstance(error, NotFound):
-            self._attempt.warn_once(_NEEDS_UPGRADE)
+            self._warn(_NEEDS_UPGRADE)
         else:
-            self._attempt.warn_once("has a gap in its stream: %s", error)
+            self._warn("has a gap in its stream: %s", error)
+
+    def _warn(self, text: str, *values: object) -> None:
+        """A log handler that emits raises the job's interruption, which must not keep a step from being stored."""
+        with suppress(JobCancelled, TimeLimitExceeded, WorkerStopped):
+            self._attempt.warn_once(text, *values)
 
     def _give_up(self) -> None:
         with self._lock:

@@ -1,12 +1,15 @@
 """Streams of real workers, behind a proxy that holds or refuses /queue/emit."""
 
 import asyncio
+import logging
 import threading
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from typing import Any
 
 import pytest
 from simpul import AsyncJob, AsyncSimpul, JobCancelled, Simpul, current_job
+from simpul.common.clock import steady_s
 
 from simpul_server.limits import STREAM_BYTES_MAX
 from tests.client.worker.running import until, warnings_of, workers_of
@@ -48,7 +51,26 @@ def gate(nodes: list[NodeProcess], monkeypatch: pytest.MonkeyPatch) -> Iterator[
 
 @pytest.fixture
 def patient_flush(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("simpul.steps.run.BRIEF_WAIT_S", DEADLINE_S)
+    """Only the node's response, the time limit or an interruption ends a flush."""
+    monkeypatch.setattr("simpul.steps.run.BRIEF_WAIT_S", 0)
+    monkeypatch.setattr("simpul.steps.run.FLUSH_WAIT_S", 10 * DEADLINE_S)
+
+
+@pytest.fixture
+def short_flush(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("simpul.steps.run.FLUSH_WAIT_S", 1)
+
+
+@pytest.fixture
+def emitting_log_handler(monkeypatch: pytest.MonkeyPatch) -> None:
+    class Handler(logging.Handler):
+        def emit(self, record: logging.LogRecord) -> None:
+            with suppress(Exception):
+                current_job().emit(record.getMessage())
+
+    handler = Handler()
+    handler.addFilter(lambda record: "stream" in record.getMessage())
+    monkeypatch.setattr(logging.getLogger("simpul"), "handlers", [handler])
 
 
 async def say(*values: Any) -> None:
@@ -71,16 +93,97 @@ async def run_job(gate: Gate, asp: AsyncSimpul, topic: str, function: Any, **opt
     return job
 
 
-async def test_stalled_requests_delay_a_job_once_and_show_as_a_gap(
-    gate: Gate, asp: AsyncSimpul, name: Callable[[], str]
+@pytest.mark.usefixtures("patient_flush")
+@pytest.mark.parametrize("step", ["answer", None])
+async def test_stall_beyond_the_brief_wait_causes_no_gap(
+    gate: Gate, asp: AsyncSimpul, name: Callable[[], str], caplog: pytest.LogCaptureFixture, step: str | None
+) -> None:
+    async def answer() -> None:
+        await say("Do not ", "approve this")
+        asyncio.get_running_loop().call_later(0.3, gate.is_open.set)
+
+    async def talk() -> None:
+        await (current_job().astep(step, answer) if step else answer())
+
+    job = await run_job(gate, asp, name(), talk)
+    assert await items_of(job) == [begin(step), value(step, "Do not "), value(step, "approve this")]
+    assert warnings_of(job, caplog) == []
+
+
+@pytest.mark.usefixtures("patient_flush")
+async def test_long_flushes_of_a_run_share_a_tenth_of_its_time_limit(
+    gate: Gate, asp: AsyncSimpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def end_stall() -> None:
+        monkeypatch.setattr("simpul.steps.run.steady_s", lambda: steady_s() + 360)
+        gate.is_open.set()
+
+    async def stall() -> None:
+        await say("a")
+        asyncio.get_running_loop().call_later(0.3, end_stall)
+
+    async def talk() -> None:
+        await current_job().astep("a", stall)
+        gate.is_open.clear()
+        await current_job().astep("b", say, "b")
+
+    job = await run_job(gate, asp, name(), talk, time_limit=3600)
+    assert await items_of(job) == [begin("a"), value("a", "a"), GAP]
+
+
+@pytest.mark.usefixtures("patient_flush", "emitting_log_handler")
+@pytest.mark.parametrize("is_async", [False, True], ids=["blocking", "async"])
+@pytest.mark.parametrize("cause", ["cancel", "stop timeout"])
+def test_interruption_ends_the_flush_and_the_finished_step_is_stored(
+    gate: Gate, sp: Simpul, name: Callable[[], str], cause: str, is_async: bool
+) -> None:
+    def talk() -> None:
+        current_job().step("paid", current_job().emit, "a")
+
+    async def talk_async() -> None:
+        await current_job().astep("paid", say, "a")
+
+    def wait_until_stored() -> None:
+        wait_until(lambda: job.status().steps == {"paid": "done"}, "the stored step")
+
+    def interrupt() -> None:
+        wait_until(gate.emits, "the first request")
+        if cause == "cancel":
+            job.cancel()
+            wait_until_stored()
+
+    async def run_async_worker() -> None:
+        async with AsyncSimpul(gate.url, timeout=10 * DEADLINE_S) as worker:
+            worker.task(job.topic, name="talk")(talk_async)
+            async with worker.running_workers(stop_timeout=0):
+                await asyncio.to_thread(interrupt)
+
+    job = sp.enqueue(name(), "talk", keep=600)
+    if is_async:
+        asyncio.run(run_async_worker())
+    else:
+        with Simpul(gate.url, timeout=10 * DEADLINE_S) as worker:
+            worker.task(job.topic, name="talk")(talk)
+            with worker.running_workers(stop_timeout=0):
+                interrupt()
+    wait_until_stored()
+
+
+@pytest.mark.usefixtures("short_flush")
+async def test_stalled_requests_delay_a_job_once_and_show_as_a_gap_with_one_warning(
+    gate: Gate, asp: AsyncSimpul, name: Callable[[], str], caplog: pytest.LogCaptureFixture
 ) -> None:
     async def talk() -> None:
         for step in range(100):  # a second for each would exceed the deadline
             await current_job().astep(str(step), say, "x")
 
-    assert await items_of(await run_job(gate, asp, name(), talk)) == [GAP]
+    job = await run_job(gate, asp, name(), talk)
+    assert await items_of(job) == [GAP]
+    (warning,) = warnings_of(job, caplog)
+    assert "gap in its stream, because its values were not stored" in warning
 
 
+@pytest.mark.usefixtures("short_flush")
 async def test_job_whose_last_values_are_not_stored_ends_with_a_gap(
     gate: Gate, asp: AsyncSimpul, name: Callable[[], str]
 ) -> None:
@@ -108,7 +211,7 @@ async def test_flush_ends_before_the_time_limit(
 
 @pytest.mark.usefixtures("patient_flush")
 async def test_full_buffer_keeps_the_newest_values_after_a_gap(
-    gate: Gate, asp: AsyncSimpul, name: Callable[[], str]
+    gate: Gate, asp: AsyncSimpul, name: Callable[[], str], caplog: pytest.LogCaptureFixture
 ) -> None:
     async def talk() -> None:
         await say("first")
@@ -116,7 +219,8 @@ async def test_full_buffer_keeps_the_newest_values_after_a_gap(
         await say(*(f"{number:10000}" for number in range(300)))
         gate.is_open.set()
 
-    await run_job(gate, asp, name(), talk)
+    (warning,) = warnings_of(await run_job(gate, asp, name(), talk), caplog)
+    assert "emits faster" in warning
     gap, *kept = [item for request in gate.emits()[1:] for item in request["items"]]
     assert gap == {"kind": "gap"}
     assert [int(item["value"]) for item in kept] == list(range(300 - STREAM_BYTES_MAX // 10_042, 300))
