@@ -17,7 +17,7 @@ from simpul_server.api.names import request_id_of
 from simpul_server.api.operation import CombinedForm, Declared, Operation, Perform, Services
 from simpul_server.api.quotas.refusal_pace import RefusalPace
 from simpul_server.api.quotas.tenant_use import Quotas
-from simpul_server.api.quotas.upkeep import is_upkeep
+from simpul_server.api.quotas.upkeep import pace_of
 from simpul_server.api.read import EventStream, Read
 from simpul_server.api.remote_caller import ACCESS_REFUSALS, CallerGone, RemoteCaller
 from simpul_server.api.request import Request
@@ -96,7 +96,7 @@ class BoundOperation:
         others = len(getattr(request, form.field)) - 1
         if (use := caller.tenant_use) is not None and use.requests_per_s:
             for _ in range(others):
-                if use.requests_per_s and (admission := use.admit(caller, is_upkeep=False)):
+                if use.requests_per_s and (admission := use.admit(caller, "quota")):
                     await admission
             caller.authenticate(self.path, needs_key=self.needs_key)  # the key may have been revoked meanwhile
         started_s = perf_counter()
@@ -140,7 +140,7 @@ async def invoke(operation: BoundOperation, request: Request, caller: RemoteCall
         access = caller.authenticate(operation.path, needs_key=operation.needs_key)
         if access.tenant and operation.path not in PROBES:
             use = caller.tenant_use = operation.guards.quotas.of(access.tenant)
-            if use.requests_per_s and (admission := use.admit(caller, is_upkeep=is_upkeep(operation.path, request))):
+            if use.requests_per_s and (admission := use.admit(caller, pace_of(operation.path, request))):
                 await admission
                 # The key may have been revoked while the request waited.
                 access = caller.authenticate(operation.path, needs_key=operation.needs_key)
@@ -186,7 +186,7 @@ async def admit_other(guards: Guards, caller: RemoteCaller) -> None:
     """
     if tenant := caller.authenticate("", needs_key=False).tenant:
         use = guards.quotas.of(tenant)
-        if use.requests_per_s and (admission := use.admit(caller, is_upkeep=False)):
+        if use.requests_per_s and (admission := use.admit(caller, "quota")):
             await admission
 
 

@@ -105,9 +105,11 @@ def test_a_tenant_beyond_its_quota_keeps_its_locks_and_deliveries(
     key = key_of(limited, f"lock:use:{shop}/", f"queue:consume:{shop}/", tenant=shop)
     hold, topic = {"resource": f"{shop}/a", "owner": "o"}, f"{shop}/t"
     hold["token"] = limited.ok("/lock/acquire", **hold)["token"]
-    limited.ok("/queue/publish", topic=topic, data=1)
+    limited.ok("/queue/publish", topic=topic, data=1, keep_finished_ms=60_000)
     delivery = {"topic": topic, "receipt": limited.ok("/queue/consume", topic=topic)["receipt"]}
-    limited.in_loop(lambda: setattr(limited.context.access.quotas.of(shop)._pace._rate, "next_at_s", math.inf))
+    limited.in_loop(
+        lambda: setattr(limited.context.access.quotas.of(shop)._paces["quota"]._rate, "next_at_s", math.inf)
+    )
     with limited.connected() as waiting, limited.connected() as wire:
         waiting.send(post("/queue/consume", {"topic": topic}, key))
         wait_until(lambda: any(one.is_throttled for one in limited.connections()), "a request to wait")
@@ -116,12 +118,28 @@ def test_a_tenant_beyond_its_quota_keeps_its_locks_and_deliveries(
             ("/lock/renew", hold, 200),
             ("/queue/extend", {**delivery, "visibility_ms": 60_000}, 200),
             ("/queue/heartbeat", {"consumer": "c", "topics": [topic]}, 200),
+            ("/queue/emit", {**delivery, "number": 1, "items": [{"value": 1}]}, 200),
             ("/queue/ack", delivery, 200),
             ("/lock/release", hold, 200),
         ):
             wire.send(post(path, body, key))
             assert wire.answer().status == status, path
     assert UPKEEP.issubset(one.path for one in OPERATIONS)
+
+
+def test_throttled_emits_delay_no_other_request_of_their_tenant(limited: LoopNode, tenant: Callable[..., str]) -> None:
+    shop = tenant(requests_per_s=20)
+    key, topic = key_of(limited, f"queue:consume:{shop}/", tenant=shop), f"{shop}/t"
+    limited.ok("/queue/publish", topic=topic, messages=[{"data": 1, "keep_finished_ms": 60_000}] * 2)
+    delivery = {"topic": topic, "receipt": limited.ok("/queue/consume", topic=topic)["receipt"]}
+    limited.in_loop(lambda: setattr(limited.context.access.quotas.of(shop)._paces["emit"]._rate, "next_at_s", math.inf))
+    with limited.connected() as waiting, limited.connected() as wire:
+        waiting.send(post("/queue/emit", {**delivery, "number": 1, "items": []}, key))
+        wait_until(lambda: any(connection.is_throttled for connection in limited.connections()), "the emit to wait")
+        wire.send(post("/queue/extend", {**delivery, "visibility_ms": 60_000}, key))
+        assert wire.answer().status == 200
+        wire.send(post("/queue/consume", {"topic": topic}, key))
+        assert wire.answer().status == 200
 
 
 def test_a_tenant_beyond_its_quota_finishes_its_work_and_does_nothing_else(
@@ -141,7 +159,9 @@ def test_a_tenant_beyond_its_quota_finishes_its_work_and_does_nothing_else(
         (message,) = sp.topic(topic).consume(visibility=600)
         with sp.lock(f"{shop}/job", once=1):
             limited.ok("/access/set-tenant", tenant=shop, prefix=f"{shop}/", requests_per_s=1)
-            limited.in_loop(lambda: setattr(limited.context.access.quotas.of(shop)._pace._rate, "next_at_s", math.inf))
+            limited.in_loop(
+                lambda: setattr(limited.context.access.quotas.of(shop)._paces["quota"]._rate, "next_at_s", math.inf)
+            )
             waiting.send(post("/queue/consume", {"topic": topic}, key))
             wait_until(lambda: any(one.is_throttled for one in limited.connections()), "a request to wait")
             with message.finish() as done:

@@ -4,19 +4,20 @@ import asyncio
 from collections import Counter
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager
-from typing import Protocol
+from typing import Protocol, get_args
 
 from prometheus_client.core import Metric
 
 from simpul_server.api.caller import WaitKind
 from simpul_server.api.quotas.request_pace import RequestPace
+from simpul_server.api.quotas.upkeep import PaceKind
 from simpul_server.error_registry import QuotaExceeded
 from simpul_server.runtime.prometheus_helpers import counter, gauge
 
 UPKEEP_PER_S_MIN = 1_000
 UPKEEP_PER_REQUEST = 10
-"""Upkeep requests (see `upkeep`) have their own, much higher rate limit, so that a flood cannot starve other
-tenants."""
+"""Upkeep requests and emits (see `upkeep`) each have their own, much higher rate limit, so that a flood cannot starve
+other tenants."""
 
 
 class Quota(Protocol):
@@ -72,38 +73,41 @@ class _Admission:
 class TenantUse:
     def __init__(self, tenant: str, quota: Quota | None) -> None:
         self.tenant = tenant
-        self._pace = RequestPace()
-        self._upkeep_pace = RequestPace()
+        self._paces: dict[PaceKind, RequestPace] = {kind: RequestPace() for kind in get_args(PaceKind)}
         self.parked = Counter[WaitKind]()
         self._refused_to_wait = 0
         self.change(quota)
 
     def change(self, quota: Quota | None) -> None:
         """Apply a quota, which may be a new one."""
-        self.requests_per_s = per_s = quota.requests_per_s if quota else 0
+        self.requests_per_s = quota.requests_per_s if quota else 0
         """Requests that the tenant may send per second; 0 for no limit."""
         self._parked_max = quota.parked_max if quota else 0
-        self._pace.change(per_s)
-        self.upkeep_per_s = per_s and max(UPKEEP_PER_S_MIN, UPKEEP_PER_REQUEST * per_s)
-        self._upkeep_pace.change(self.upkeep_per_s)
+        for kind, pace in self._paces.items():
+            pace.change(self._limit_per_s(kind))
+
+    def _limit_per_s(self, kind: PaceKind) -> int:
+        if kind == "quota" or not self.requests_per_s:
+            return self.requests_per_s
+        return max(UPKEEP_PER_S_MIN, UPKEEP_PER_REQUEST * self.requests_per_s)
 
     @property
     def refused(self) -> int:
         """Number of requests beyond a quota."""
-        return self._pace.refused + self._upkeep_pace.refused + self._refused_to_wait
+        return sum(pace.refused for pace in self._paces.values()) + self._refused_to_wait
 
-    def admit(self, waiter: Waiter, *, is_upkeep: bool) -> Awaitable[None] | None:
+    def admit(self, waiter: Waiter, kind: PaceKind) -> Awaitable[None] | None:
         """What a request must await under a quota of requests; None if it may begin now. Awaiting raises QuotaExceeded
         or CallerGone.
         """
         admission = _Admission(waiter)
-        if (self._upkeep_pace if is_upkeep else self._pace).allows(admission):
+        if self._paces[kind].allows(admission):
             return None
-        return self._wait(admission, is_upkeep=is_upkeep)
+        return self._wait(admission, kind)
 
-    async def _wait(self, admission: _Admission, *, is_upkeep: bool) -> None:
+    async def _wait(self, admission: _Admission, kind: PaceKind) -> None:
         if await admission.is_refused() and self.requests_per_s:  # the quota may have ended in the meantime
-            limit = self.upkeep_per_s if is_upkeep else self.requests_per_s
+            limit = self._limit_per_s(kind)
             raise QuotaExceeded(tenant=self.tenant, limit=limit, what="requests a second on each node")
 
     def may_park(self, kind: WaitKind) -> bool:

@@ -1,12 +1,18 @@
 """Identifies upkeep requests: those that renew or end a hold or a delivery.
 
 They do not count against the quota of requests and do not wait behind other requests, because that would revoke what
-the tenant was granted.
+the tenant was granted. The output of jobs is exempt too, but has a pace of its own, because it would crowd out
+renewals.
 """
+
+from typing import Literal
 
 import msgspec
 
 from simpul_server.api.request import Request
+
+PaceKind = Literal["quota", "upkeep", "emit"]
+"""Which of its tenant's rate limits a request counts against."""
 
 UPKEEP = frozenset(
     (
@@ -46,7 +52,13 @@ class _Removal(msgspec.Struct):
 _BY_FIELDS: dict[str, type[_Group | _Removal]] = {"/atomic": _Group, "/cache/invalidate": _Removal}
 
 
-def is_upkeep(path: str, request: Request) -> bool:
+def pace_of(path: str, request: Request) -> PaceKind:
+    if path == "/queue/emit":
+        return "emit"
+    return "upkeep" if _is_upkeep(path, request) else "quota"
+
+
+def _is_upkeep(path: str, request: Request) -> bool:
     kind = _BY_FIELDS.get(path)
     if kind is None:
         return path in UPKEEP
