@@ -19,10 +19,15 @@ def echo(text: object, *, err: bool = False) -> None:
 
 def echo_data(value: Any) -> None:
     """Print a string as it is, and any other value as JSON. Only a terminal gets control characters escaped."""
+    echo_text(_as_text(value))
+
+
+def echo_text(text: str, *, nl: bool = True) -> None:
+    """Print a user's text as it is. Only a terminal gets control characters escaped."""
     if sys.stdout.isatty():
-        echo(_as_text(value))
+        click.echo(escaped(text), nl=nl)
     else:
-        click.echo(_as_text(value), color=True)  # click would remove what looks like a colour code
+        click.echo(text, nl=nl, color=True)  # click would remove what looks like a colour code
 
 
 def as_line(value: Any) -> str:

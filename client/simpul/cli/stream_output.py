@@ -2,8 +2,7 @@
 
 import click
 
-from simpul.cli.output import compact, echo
-from simpul.common.terminal_text import escaped
+from simpul.cli.output import compact, echo, echo_text
 from simpul.tasks.stream import StreamItem
 
 
@@ -37,8 +36,8 @@ class StreamPrinter:
             self.end_line()
         self._step = item.step
         self._with_values.add(item.step)
-        if text := escaped(item.value) if is_text else compact(item.value) + "\n":
-            click.echo(text, nl=False)
+        if text := item.value if is_text else compact(item.value) + "\n":
+            echo_text(text, nl=False)
             self._is_in_line = not text.endswith("\n")
 
     def _note(self, text: str) -> None:

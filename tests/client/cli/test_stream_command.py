@@ -10,6 +10,8 @@ from click.testing import CliRunner
 from simpul import JobFailed, Simpul
 from simpul.cli import queue_options
 from simpul.cli.main import cli
+from simpul.cli.stream_output import StreamPrinter
+from simpul.tasks.stream import StreamItem
 
 from tests.harness.support import NodeProcess
 
@@ -18,7 +20,7 @@ ITEMS = [
     {"step": "a", "value": "Hel"},
     {"kind": "begin", "step": "a"},
     {"step": "a", "value": "Hello"},
-    {"step": "a", "value": " \x1b[2J"},
+    {"step": "a", "value": " \x1b[32m\r\n"},
     {"step": "b", "value": "next"},
     {"step": "b", "value": {"n": 1}},
     {"kind": "gap"},
@@ -45,11 +47,19 @@ def end_job(
 
 def test_stream_prints_text_and_reports_void_output_and_gaps(end_job: Callable[[str], str]) -> None:
     done = CliRunner().invoke(cli, ["queue", "stream", end_job("ack"), "j"])
-    assert (done.exit_code, done.stdout) == (0, 'Hel\nHello \\x1b[2J\nnext\n{"n":1}\nend\n')
+    assert (done.exit_code, done.stdout_bytes) == (0, b'Hel\nHello \x1b[32m\r\nnext\n{"n":1}\nend\n')
     assert done.stderr.splitlines() == [
         'simpul: the output of step "a" so far is void',
         "simpul: a gap: some output is missing here",
     ]
+
+
+def test_stream_escapes_control_characters_for_a_terminal(
+    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("sys.stdout.isatty", lambda: True)
+    StreamPrinter(as_json=False).show(StreamItem("1-1.1", "value", None, "\x1b[2J\r\n"))
+    assert capsys.readouterr().out == "\\x1b[2J\n"
 
 
 def test_stream_as_json_continues_after_an_id_and_fails_with_the_job(end_job: Callable[[str], str]) -> None:
