@@ -12,6 +12,7 @@ import click
 
 from simpul.cli.command_list import SectionedGroup
 from simpul.cli.output import echo
+from simpul.cli.output_encoding import escape_unencodable_output
 from simpul.error import SimpulError
 
 ENTRY_POINTS = "simpul.commands"
@@ -127,6 +128,7 @@ def completion(shell: str) -> None:
 
 
 def main() -> None:
+    escape_unencodable_output()
     try:
         # On Windows, click would replace a message or a name with a * in it by names of files.
         cli(prog_name="simpul", windows_expand_args=False)
