@@ -8,6 +8,7 @@ from simpul_server.duties.children import ChildSupervisor
 from simpul_server.duties.scheduler import DutyAssignment, check_duty
 from simpul_server.keys import Partition
 from simpul_server.queue.dead_letters.dead_letter_moves import DeadLetterMoves
+from simpul_server.queue.streams.removal import drop_streams
 from simpul_server.queue.subscriptions.unsubscribe import expire
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.runtime.failure_log import FailureLog
@@ -41,6 +42,7 @@ class ProcessDueQueues:
         check_duty(reply, topic.partition)
         if reply.code == "subscription_unknown":
             return  # the subscription was removed meanwhile
+        await drop_streams(self._topics, topic, reply)
         if reply.checks:
             await self._children.check(topic, reply.checks)
         if reply.is_idle:
