@@ -4,13 +4,16 @@
 -- ARGV:
 --   offset=0: number of members to skip
 --   max: maximum number of members in the reply, at most 1000
+--   only_streams?: 1 = begin at the first stream, in place of the offset
 -- Replies:
 --   OK members[member:bytes used_ms size_bytes tags:bytes]: see cache/lib/evictable; tags: separated by newlines
 -- Complexity: O(log n + max) of n members
 -- Retry: read-only
 local Evictable = require("cache.lib.evictable")
+local Clock = require("lib.clock")
 
-local page = redis.call("ZRANGE", KEYS.evictable, ARGV.offset, ARGV.offset + ARGV.max - 1, "WITHSCORES")
+local first = ARGV.only_streams == "1" and Evictable.cache_count(KEYS.evictable, Clock.now_ms()) or ARGV.offset
+local page = redis.call("ZRANGE", KEYS.evictable, first, first + ARGV.max - 1, "WITHSCORES")
 local has_tags = redis.call("EXISTS", KEYS.evictable_tags) == 1
 local reply = { OK }
 for at = 1, #page, 2 do

@@ -3,19 +3,27 @@
 --   have expired count until cache.evict removes them.
 -- KEYS: fence evictable
 -- Replies:
---   OK members size_bytes: the number of members, and their size together
+--   OK members size_bytes stream_bytes?: the number of the cache's members, their size together, and the size of all streams
 -- Complexity: O(log n) of n members
 -- Retry: read-only
 local Evictable = require("cache.lib.evictable")
+local Clock = require("lib.clock")
 
-local members, samples_max, samples_at_once = redis.call("ZCARD", KEYS.evictable), 32, 8
-local stride = math.max(math.ceil(members * samples_at_once / samples_max), samples_at_once)
-local samples, sampled_bytes = 0, 0
-for first = 0, members - 1, stride do
-  local page = redis.call("ZRANGE", KEYS.evictable, first, first + samples_at_once - 1, "WITHSCORES")
-  for at = 2, #page, 2 do
-    local _, size_bytes = Evictable.parse_score(page[at])
-    samples, sampled_bytes = samples + 1, sampled_bytes + size_bytes
+local index, samples_max, samples_at_once = KEYS.evictable, 32, 8
+
+-- The size of the members with a rank from `from`, and below `to`.
+local function weigh(from, to)
+  local stride = math.max(math.ceil((to - from) * samples_at_once / samples_max), samples_at_once)
+  local samples, sampled_bytes = 0, 0
+  for first = from, to - 1, stride do
+    local page = redis.call("ZRANGE", index, first, math.min(first + samples_at_once, to) - 1, "WITHSCORES")
+    for at = 2, #page, 2 do
+      local _, size_bytes = Evictable.parse_score(page[at])
+      samples, sampled_bytes = samples + 1, sampled_bytes + size_bytes
+    end
   end
+  return math.floor((to - from) * sampled_bytes / math.max(samples, 1))
 end
-return { OK, members, math.floor(members * sampled_bytes / math.max(samples, 1)) }
+
+local members = Evictable.cache_count(index, Clock.now_ms())
+return { OK, members, weigh(0, members), weigh(members, redis.call("ZCARD", index)) }

@@ -195,6 +195,7 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
     subscriber = _subscriber(core, lambda: _on_resubscribed(context))
     readers = WaitingReaders(parked_max, partial(traffic.limits_met.count, FILL_WAITERS))
     caches = _caches(core, subscriber, readers)
+    queues.memory.on_stream_write = caches.evictor.wrote_stream
     own_topics = OwnTopics(scripts, primaries, authority.owned)
     topic_listing = TopicListing(scripts, keys, queues.rates)
     on_due: dict[bytes, Duty] = {

@@ -1,18 +1,26 @@
---- queue.drop_streams: delete the streams of jobs that a purge has removed.
+--- queue.drop_streams: delete the streams of jobs that queue.purge or queue.process_due has removed.
 -- Promises: the stream of a new job with the same id stays.
 -- KEYS: fence messages job_stream+
+--   job_stream: the streams, and then the eviction index, which nodes of 0.14.0 leave out
 -- ARGV:
 --   id+: of the job of each stream
 -- Replies:
 --   OK: they are deleted
--- Complexity: O(n) with n streams, at most 1000
+-- Complexity: O(n log m) with n streams, at most 1000, of m members of the index
 -- Retry: always safe
+local Evictable = require("cache.lib.evictable")
 local Limits = require("limits")
 local JobRecord = require("queue.lib.storage.job_record")
 
-for offset = 0, math.min(#ARGV - FIRST.id, Limits.queue_move_max - 1) do
+local count = #ARGV - FIRST.id + 1
+local eviction_index = KEYS[FIRST.job_stream + count]
+for offset = 0, math.min(count, Limits.queue_move_max) - 1 do
   if not JobRecord.read(KEYS.messages, ARGV[FIRST.id + offset]).has_stream then
-    redis.call("UNLINK", KEYS[FIRST.job_stream + offset])
+    local stream = KEYS[FIRST.job_stream + offset]
+    redis.call("UNLINK", stream)
+    if eviction_index then
+      Evictable.remove_stream(eviction_index, stream)
+    end
   end
 end
 return { OK }

@@ -1,7 +1,8 @@
 --- queue.emit: append a batch to the stream of a delivered job.
 -- Promises: a stale receipt stores nothing, nor does a number that is not above the delivery's last. A skipped number is stored as
---   a gap, and so is the expiry of the stream. The stream keeps about its newest 1 MiB, and expires by itself.
+--   a gap, and so is the expiry or eviction of the stream. The stream keeps about its newest 1 MiB, and expires by itself.
 -- KEYS: fence settings messages inflight job_stream+
+--   job_stream: the stream, and then the eviction index, which nodes of 0.14.0 leave out
 -- ARGV:
 --   id: of the message
 --   delivery: attempt and time of its delivery
@@ -14,6 +15,7 @@
 --     if this first batch of a delivery follows others, and the job has no journal
 -- Complexity: O(b) with b bytes in the batch and in the trimmed ones
 -- Retry: always safe
+local Evictable = require("cache.lib.evictable")
 local Clock = require("lib.clock")
 local Memory = require("lib.memory")
 local Receipt = require("queue.lib.delivery.receipt")
@@ -61,7 +63,11 @@ if not job.has_stream then
   redis.call("UNLINK", stream) -- that of an earlier job with this id
   JobRecord.mark_has_stream(queue.messages, id, job)
 end
-JobStream.append(stream, last, entry, queue.now_ms)
+local size_bytes = JobStream.append(stream, last, entry, queue.now_ms)
+local eviction_index = KEYS[FIRST.job_stream + 1]
+if eviction_index then
+  Evictable.add_stream(eviction_index, stream, size_bytes, queue.now_ms)
+end
 redis.call("PEXPIRE", stream, string.format("%.0f", keep_ms))
 redis.pcall("PUBLISH", ARGV.wake_channel .. ":jobs", "s" .. stream)
 return reply

@@ -1,4 +1,4 @@
-"""Evicts the least recently used evictable values when a Redis primary runs short of memory.
+"""Evicts least recently used evictable values, and the streams of jobs, when a Redis primary runs short of memory.
 
 Redis itself must not evict, because it would also take locks and messages. So each partition has an eviction index
 (lua/cache/lib/evictable.lua), and every node maintains the indexes of a primary whenever it learns that primary's
@@ -8,6 +8,7 @@ memory use:
 * Above the eviction threshold, it estimates the size of the cache. If that must shrink (see
   store/connection/eviction_budget.py), it merges the oldest members of all partitions, and evicts as many as are
   needed.
+* If the data other than the cache is too large, it evicts the least recently written streams in the same way.
 * It removes members whose keys have expired: in proportion to its writes, and periodically until an index is empty.
 
 Eviction needs no partition owner. Nodes that evict at the same time choose the same keys, and the script skips those
@@ -23,7 +24,7 @@ import math
 from collections import defaultdict
 from collections.abc import Sequence
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from simpul_server.cache.near.near_cache import NearCache
 from simpul_server.errors import SimpulError
@@ -61,9 +62,19 @@ SWEEP_ON_SHARE = 0.25
 """A sweep goes on while at least this share of a page has expired."""
 SKIPS_LOGGED_EVERY_S = 60.0
 _EVICT_NOTHING = 0
+_STREAM_PREFIX = b"job_stream:"
 
 Member = Any
 """A record in the reply of cache.list_evictable."""
+
+
+class _Candidate(NamedTuple):
+    partition: Partition
+    listed: Member
+
+    @property
+    def is_stream(self) -> bool:
+        return bool(self.listed.member.startswith(_STREAM_PREFIX))
 
 
 class Evictor:
@@ -100,8 +111,15 @@ class Evictor:
 
     def wrote(self, partition: Partition) -> None:
         """Count an evictable value that this node has written."""
+        self._add_sweep_debt(partition, 2 * MEMBERS_PER_WRITE)
+
+    def wrote_stream(self, partition: Partition) -> None:
+        """Count a batch that this node has appended to a stream. Any batch may add a member, as after an eviction."""
+        self._add_sweep_debt(partition, 2)
+
+    def _add_sweep_debt(self, partition: Partition, members: int) -> None:
         if self._scripts.supports(capabilities.CACHE_EVICTION):
-            self._sweep_debt[partition.number] += 2 * MEMBERS_PER_WRITE
+            self._sweep_debt[partition.number] += members
             if self._sweep_at[partition.number] == math.inf:
                 self._sweep_at[partition.number] = steady_s() + SWEEP_EVERY_S
 
@@ -157,7 +175,9 @@ class Evictor:
             has_work = False
             if link.memory.eviction.is_above_threshold:
                 page_size = max(page_size, await self._weigh(link, partitions))
-            if link.memory.eviction.excess_bytes:
+            if link.memory.eviction.stream_excess_bytes and await self._evict_streams(link, partitions):
+                has_work = True  # the cache's excess is out of date until the next estimate
+            elif link.memory.eviction.excess_bytes:
                 has_work = await self._evict_oldest(link, partitions, page_size)
                 # A full page holds back the members of all others that were used later, as those of an mput are.
                 page_size = min(4 * page_size, PAGE_MAX)
@@ -186,11 +206,13 @@ class Evictor:
     # -- eviction
 
     async def _weigh(self, link: Link, partitions: Sequence[Partition]) -> int:
-        """Estimate the size of a primary's cache. Returns the page size with which one round should free enough."""
+        """Estimate the sizes of a primary's cache and streams. Returns the page size with which one round should free
+        enough of the cache."""
         if not self._scripts.supports(capabilities.CACHE_SIZE_ESTIMATE):
             return PAGE_MIN
         replies = await all_at_once(self._call(WEIGH_EVICTABLE, partition) for partition in partitions)
-        link.memory.eviction.update_cache_size(size_bytes := sum(reply.size_bytes for reply in replies))
+        size_bytes = sum(reply.size_bytes for reply in replies)
+        link.memory.eviction.update_cache_size(size_bytes, sum(reply.stream_bytes for reply in replies))
         share = link.memory.eviction.excess_bytes / size_bytes if size_bytes else 0
         return min(math.ceil(2 * share * max((reply.members for reply in replies), default=0)), PAGE_MAX)
 
@@ -199,22 +221,41 @@ class Evictor:
         pages = await all_at_once(self._list(partition, page_size) for partition in partitions)
         # The memory is read after the pages. Keys that another node evicts meanwhile are then still among those chosen.
         await _refresh_memory(link)
-        # A full page may be followed by members that are older than those of other pages.
-        complete_until_ms = min((page[-1].used_ms for page in pages if len(page) == page_size), default=math.inf)
-        chosen = _oldest(
-            dict(zip(partitions, pages, strict=True)), link.memory.eviction.excess_bytes, complete_until_ms
-        )
+        budget = link.memory.eviction
+        candidates = _oldest_first(partitions, pages, page_size)
+        if not budget.is_at_limit:  # the size of the cache is an estimate, so its excess could reach into the streams
+            candidates = [candidate for candidate in candidates if not candidate.is_stream]
+        chosen = _first_of_size(candidates, budget.excess_bytes)
+        has_evicted = await self._evict_chosen(link, chosen)
+        if not has_evicted and budget.excess_bytes and len(chosen) == sum(map(len, pages)):
+            _give_up(link)
+        return has_evicted
+
+    async def _evict_streams(self, link: Link, partitions: Sequence[Partition]) -> bool:
+        """Evict the oldest streams of a primary, at most one page of each partition. Returns whether to go on."""
+        pages = await all_at_once(self._list(partition, PAGE_MAX, only_streams=True) for partition in partitions)
+        await _refresh_memory(link)  # after the pages, as in _evict_oldest
+        candidates = _oldest_first(partitions, pages, PAGE_MAX)
+        chosen = _first_of_size(candidates, link.memory.eviction.stream_excess_bytes)
+        # If another node has freed enough meanwhile, the estimates are out of date, as after an eviction by this node.
+        return await self._evict_chosen(link, chosen) or not link.memory.eviction.stream_excess_bytes
+
+    async def _evict_chosen(self, link: Link, chosen: Sequence[_Candidate]) -> bool:
+        """Returns whether any of them has left its index."""
+        by_partition = defaultdict[Partition, list[Member]](list)
+        for partition, member in chosen:
+            by_partition[partition].append(member)
         unlisted = await all_at_once(
-            self._evict(partition, members, members[-1].used_ms) for partition, members in chosen.items()
+            self._evict(partition, members, members[-1].used_ms) for partition, members in by_partition.items()
         )
         if any(unlisted):
             await _refresh_memory(link)
-        elif link.memory.eviction.excess_bytes and sum(map(len, chosen.values())) == sum(map(len, pages)):
-            _give_up(link)
         return any(unlisted)
 
-    async def _list(self, partition: Partition, count: int, offset: int = 0) -> list[Member]:
-        reply = await self._call(LIST_EVICTABLE, partition, offset=offset, max=count)
+    async def _list(
+        self, partition: Partition, count: int, offset: int = 0, *, only_streams: bool = False
+    ) -> list[Member]:
+        reply = await self._call(LIST_EVICTABLE, partition, offset=offset, max=count, only_streams=int(only_streams))
         return list(reply.members)
 
     async def _evict(self, partition: Partition, members: Sequence[Member], used_until_ms: int) -> int:
@@ -260,18 +301,26 @@ def _give_up(link: Link) -> None:
     link.memory.give_up_eviction()
 
 
-def _oldest(
-    pages: dict[Partition, list[Member]], size_bytes: float, used_until_ms: float
-) -> dict[Partition, list[Member]]:
-    """The least recently used members that together have this size, but none that was used after the given time."""
-    listed = [(partition, member) for partition, page in pages.items() for member in page]
-    chosen: dict[Partition, list[Member]] = {}
-    for partition, member in sorted(listed, key=lambda pair: pair[1].used_ms):
-        if size_bytes <= 0 or member.used_ms > used_until_ms:
-            break
-        chosen.setdefault(partition, []).append(member)
-        size_bytes -= member.size_bytes
-    return chosen
+def _oldest_first(partitions: Sequence[Partition], pages: Sequence[list[Member]], page_size: int) -> list[_Candidate]:
+    """The members of all pages, least recently used first, as far as that order is known."""
+    # A full page may be followed by members that are older than those of other pages.
+    complete_until_ms = min((page[-1].used_ms for page in pages if len(page) == page_size), default=math.inf)
+    candidates = [
+        _Candidate(partition, member)
+        for partition, page in zip(partitions, pages, strict=True)
+        for member in page
+        if member.used_ms <= complete_until_ms
+    ]
+    return sorted(candidates, key=lambda candidate: candidate.listed.used_ms)
+
+
+def _first_of_size(candidates: list[_Candidate], size_bytes: float) -> list[_Candidate]:
+    """The first candidates that together have this size."""
+    for count, candidate in enumerate(candidates):
+        if size_bytes <= 0:
+            return candidates[:count]
+        size_bytes -= candidate.listed.size_bytes
+    return candidates
 
 
 async def _refresh_memory(link: Link) -> None:

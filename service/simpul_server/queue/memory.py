@@ -50,6 +50,8 @@ class QueueMemory:
     def __init__(self, scripts: Scripts) -> None:
         self._scripts = scripts
         self._outcome_rates: defaultdict[MemoryLimit, _ByteRate] = defaultdict(_ByteRate)
+        self.on_stream_write: Callable[[Partition], None] = lambda _: None
+        """Notifies the evictor, which removes expired streams from the eviction index."""
         self._drops = 0
         self._drops_logged_at = -math.inf
 

@@ -14,6 +14,8 @@ local JobStream = {}
 
 -- What an entry counts beside its batch.
 local entry_bytes = 32
+-- Redis allocates a stream in blocks, so the smallest one takes a whole block. Fields and unused space add about a quarter.
+local block_bytes, memory_per_byte = 4096, 1.25
 
 local function parse_stream_entry(entry)
   local _, from, _, delivery, _, number, _, is_gap, _, has_more, _, batch = unpack(entry[2])
@@ -42,7 +44,7 @@ function JobStream.page(stream, first, count)
   return entries
 end
 
--- `last`: from JobStream.last. `entry`: the fields without `from`.
+-- `last`: from JobStream.last. `entry`: the fields without `from`. Returns about how much memory the stream takes now.
 function JobStream.append(stream, last, entry, now_ms)
   local from = last and tonumber(string.match(last.id, "%d+")) or 0
   local to = from + entry_bytes + #entry.batch
@@ -52,6 +54,7 @@ function JobStream.append(stream, last, entry, now_ms)
     "from", string.format("%.0f", from), "delivery", entry.delivery, "number", entry.number,
     "is_gap", entry.is_gap and 1 or 0, "has_more", entry.has_more and 1 or 0, "batch", entry.batch
   )
+  return math.ceil((to - kept_from) * memory_per_byte / block_bytes) * block_bytes
 end
 
 -- How long a stream lasts after its last entry; 0 if the job is not kept, and so has none. `job`: its job record.

@@ -27,6 +27,8 @@ from simpul_server.store.scripts.script_reply import Reply
 EMIT = Script("queue.emit")
 _ONLY_A_GAP = 0
 """In place of the number of a batch."""
+_NEW_STREAM_BYTES = 4096
+"""About how much memory Redis allocates for a stream with its first entry."""
 
 
 class EmittedItem(msgspec.Struct, forbid_unknown_fields=True):
@@ -91,7 +93,8 @@ async def emit(queues: QueueContext, request: EmitRequest) -> Emitted:
     if len(batch) > STREAM_BATCH_BYTES_MAX:
         raise PayloadTooLarge(field="items", size_bytes=len(batch), limit_bytes=STREAM_BATCH_BYTES_MAX)
     topic, job_id = queues.topics.get(request.topic, request.subscription), _job_id(request)
-    has_room = not batch or await queues.memory.has_room_for_stream(topic.partition, len(batch))
+    size_bytes = max(len(batch), _NEW_STREAM_BYTES) if request.number == 1 else len(batch)
+    has_room = not batch or await queues.memory.has_room_for_stream(topic.partition, size_bytes)
     try:
         if has_room:
             reply = await _append(queues, request, request.number, batch, has_more=request.more)
@@ -132,7 +135,11 @@ def _job_id(request: _OnDelivery) -> bytes:
 async def _append(
     queues: QueueContext, request: _OnDelivery, number: int, batch: bytes = b"", *, has_more: bool = True
 ) -> Reply:
-    key = stream_key(queues.topics.get(request.topic, request.subscription), _job_id(request))
-    return await queues.call_on_delivery(
-        EMIT, request, keys=[key], number=number, batch=batch, has_more=b"1" if has_more else b""
+    topic = queues.topics.get(request.topic, request.subscription)
+    keys = [stream_key(topic, _job_id(request)), topic.partition.evictable]
+    reply = await queues.call_on_delivery(
+        EMIT, request, keys=keys, number=number, batch=batch, has_more=b"1" if has_more else b""
     )
+    if reply.is_kept:
+        queues.memory.on_stream_write(topic.partition)
+    return reply

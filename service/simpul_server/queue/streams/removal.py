@@ -1,4 +1,4 @@
-"""Deletes the streams of purged jobs. The purge itself cannot, because it does not know their keys in advance."""
+"""Deletes the streams of removed jobs. The script that removes them cannot: it does not know these keys in advance."""
 
 import logging
 
@@ -13,12 +13,12 @@ log = logging.getLogger("simpul.queue")
 DROP_STREAMS = Script("queue.drop_streams")
 
 
-async def drop_streams(topics: Topics, topic: Topic, purged: Reply) -> None:
-    """`purged` is a reply of queue.purge. A failure is only logged, because the purge has taken effect."""
-    if not purged.is_ok or not purged.with_streams:
+async def drop_streams(topics: Topics, topic: Topic, removal: Reply) -> None:
+    """`removal` is a reply of queue.purge or queue.process_due. A failure is only logged, because the jobs are gone."""
+    if not removal.is_ok or not removal.with_streams:
         return
-    keys = [stream_key(topic, job_id) for job_id in purged.with_streams]
+    keys = [stream_key(topic, job_id) for job_id in removal.with_streams]
     try:
-        await topics.call(DROP_STREAMS, topic, keys=keys, items=purged.with_streams)
+        await topics.call(DROP_STREAMS, topic, keys=[*keys, topic.partition.evictable], items=removal.with_streams)
     except SimpulError as error:
-        log.warning("The streams of %d purged jobs of %s stay until they expire: %s", len(keys), topic.name, error)
+        log.warning("The streams of %d removed jobs of %s stay until they expire: %s", len(keys), topic.name, error)

@@ -1,4 +1,8 @@
-"""How much memory evictable values may take on a Redis server, and how much cache/eviction.py should free."""
+"""How much memory evictable values may take on a Redis server, and how much cache/eviction.py should free.
+
+The cache gives way to all other data, including the streams of jobs, until it has only CACHE_POINTS left below the
+limit. From there on, streams are evicted. So a full cache evicts no stream, and old streams never displace all of it.
+"""
 
 import math
 
@@ -19,8 +23,8 @@ class EvictionBudget:
     def __init__(self, meter: MemoryMeter, limit_percent: int) -> None:
         self._meter = meter
         self._threshold_percent = max(limit_percent - EVICTS_POINTS_BELOW, limit_percent / 2)
-        self._pinned_bytes = 0.0
-        """About how much of the used memory cannot be evicted. It is measured only above the threshold."""
+        self._non_cache_bytes = self._cache_bytes = self._stream_bytes = 0.0
+        """Estimates, which are made only above the threshold. Streams are part of the data other than the cache."""
         self._written_since_poll = self._in_flight = 0
         self._limit_bytes = self._room = self._own_share = math.inf
         """At the last poll: the limit for new work, the room for evictable values, and how much of that this node may
@@ -40,7 +44,20 @@ class EvictionBudget:
     @property
     def is_exhausted(self) -> bool:
         """Whether the data that cannot be evicted is above the threshold by itself."""
-        return self._pinned_bytes > self._threshold_bytes > 0
+        return self._non_cache_bytes - self._stream_bytes > self._threshold_bytes > 0
+
+    @property
+    def is_at_limit(self) -> bool:
+        return self._meter.used >= self._limit_bytes
+
+    @property
+    def stream_excess_bytes(self) -> float:
+        """How many bytes the eviction of streams should free; 0 if it need not run."""
+        meter = self._meter
+        # Memory that was freed since the estimate may have been streams, and memory that was filled may be cache.
+        non_cache_bytes = min(self._non_cache_bytes, meter.used - self._cache_bytes)
+        excess = non_cache_bytes - self._threshold_bytes - meter.bytes_of(CACHE_POINTS)
+        return excess + meter.bytes_of(EVICTED_POINTS) if excess > 0 and self._stream_bytes else 0.0
 
     @property
     def _threshold_bytes(self) -> float:
@@ -67,17 +84,18 @@ class EvictionBudget:
     def on_poll(self) -> None:
         self._written_since_poll = 0
         if not self.is_above_threshold:
-            self._pinned_bytes = 0.0
+            self._non_cache_bytes = self._cache_bytes = self._stream_bytes = 0.0
 
-    def update_cache_size(self, size_bytes: float) -> None:
-        self._pinned_bytes = self._meter.used - size_bytes
+    def update_cache_size(self, size_bytes: float, stream_bytes: float = 0) -> None:
+        self._cache_bytes, self._stream_bytes = size_bytes, stream_bytes
+        self._non_cache_bytes = self._meter.used - size_bytes
         self.update_limit(self._limit_bytes)
 
     def update_limit(self, limit_bytes: float) -> None:
         """Divide the memory below the limit for new work, which is infinite without `maxmemory`."""
         meter, self._limit_bytes = self._meter, limit_bytes
         cache_bytes = meter.bytes_of(CACHE_POINTS) or math.inf
-        evicts_from = min(max(self._threshold_bytes, self._pinned_bytes + cache_bytes), limit_bytes)
+        evicts_from = min(max(self._threshold_bytes, self._non_cache_bytes + cache_bytes), limit_bytes)
         excess = meter.used - evicts_from
         self.excess_bytes = excess + meter.bytes_of(EVICTED_POINTS) if excess >= 0 else 0.0
         self._room = min(evicts_from + cache_bytes, limit_bytes) - meter.used

@@ -11,7 +11,8 @@ def test_size_is_about_that_of_the_evictable_values(run: Runner, values: int) ->
     run.put("plain", b"1" * 100_000)
     for number in range(values):
         put_evictable(run, f"k{number}", b"1" * 10_000)
-    members, size_bytes = run.call("cache.weigh_evictable", "").fields
+    members, size_bytes, stream_bytes = run.call("cache.weigh_evictable", "").fields
+    assert stream_bytes == 0
     assert (members, size_bytes) == (values, pytest.approx(values * 10_300, rel=0.05))
 
 
