@@ -4,6 +4,7 @@
 -- ARGV:
 --   id: of the message
 --   first?: id of the first entry to return. If there is no such entry, the oldest is the first
+--   bytes_max?: about how many bytes to return; empty = any
 -- Replies:
 --   OK ended:text is_kept may_have_emitted is_full entries[id:text offset:digits is_gap has_more batch:bytes]: ended = the
 --     state of a job that has ended, else empty; is_full = 1 if further entries may follow; see queue/lib/storage/job_stream
@@ -18,10 +19,13 @@ local job = JobRecord.read(KEYS.messages, id)
 if not job.has_stream and redis.call("HEXISTS", KEYS.messages, id) == 0 then
   return { MESSAGE_UNKNOWN }
 end
-local entries = job.has_stream and JobStream.page(stream, ARGV.first, page_max) or {}
+local entries, is_full = {}, false
+if job.has_stream then
+  entries, is_full = JobStream.page(stream, ARGV.first, page_max, tonumber(ARGV.bytes_max))
+end
 local ended = job.state or redis.call("ZSCORE", KEYS.dead, id) and "dead" or ""
 local is_kept = JobStream.keep_ms(KEYS.settings, job) > 0
-local reply = { OK, ended, is_kept and 1 or 0, JobStream.may_have_emitted(job) and 1 or 0, #entries == page_max and 1 or 0 }
+local reply = { OK, ended, is_kept and 1 or 0, JobStream.may_have_emitted(job) and 1 or 0, is_full and 1 or 0 }
 for _, entry in ipairs(entries) do
   for _, value in ipairs({ entry.id, entry.from, entry.is_gap and 1 or 0, entry.has_more and 1 or 0, entry.batch }) do
     reply[#reply + 1] = value

@@ -16,11 +16,21 @@ local JobStream = {}
 local entry_bytes = 32
 -- Redis allocates a stream in blocks, so the smallest one takes a whole block. Fields and unused space add about a quarter.
 local block_bytes, memory_per_byte = 4096, 1.25
+-- A page has this many entries whatever their size, because its first is usually one that the reader has already.
+local page_entries_min = 3
+
+local function id_of(entry)
+  return entry[1]
+end
+
+local function end_offset(entry_id)
+  return tonumber(string.match(entry_id, "%d+"))
+end
 
 local function parse_stream_entry(entry)
   local _, from, _, delivery, _, number, _, is_gap, _, has_more, _, batch = unpack(entry[2])
   return {
-    id = entry[1], from = from, delivery = delivery, number = tonumber(number),
+    id = id_of(entry), from = from, delivery = delivery, number = tonumber(number),
     is_gap = is_gap == "1", has_more = has_more == "1", batch = batch,
   }
 end
@@ -31,22 +41,31 @@ function JobStream.last(stream)
   return entry and parse_stream_entry(entry)
 end
 
--- Up to `count` entries, from the one with the id `first`. If there is no such entry, from the oldest.
-function JobStream.page(stream, first, count)
-  local stored = first ~= "" and redis.call("XRANGE", stream, first, "+", "COUNT", count) or {}
-  if not stored[1] or parse_stream_entry(stored[1]).id ~= first then
-    stored = redis.call("XRANGE", stream, "-", "+", "COUNT", count)
+-- Up to `count` entries, from the one with the id `first`. If there is no such entry, from the oldest. `bytes_max`: the size of
+-- the entries after the first, or nil for any. Also returns whether further entries follow.
+function JobStream.page(stream, first, count, bytes_max)
+  local stored = first ~= "" and redis.call("XRANGE", stream, first, "+", "COUNT", page_entries_min) or {}
+  if not stored[1] or id_of(stored[1]) ~= first then
+    stored = redis.call("XRANGE", stream, "-", "+", "COUNT", page_entries_min)
+  end
+  local is_full = false
+  if #stored == page_entries_min then
+    local to = bytes_max and string.format("%.0f", end_offset(id_of(stored[1])) + bytes_max) or "+"
+    for _, entry in ipairs(redis.call("XRANGE", stream, "(" .. id_of(stored[#stored]), to, "COUNT", count - #stored)) do
+      table.insert(stored, entry)
+    end
+    is_full = id_of(stored[#stored]) ~= JobStream.last(stream).id
   end
   local entries = {}
   for number, entry in ipairs(stored) do
     entries[number] = parse_stream_entry(entry)
   end
-  return entries
+  return entries, is_full
 end
 
 -- `last`: from JobStream.last. `entry`: the fields without `from`. Returns about how much memory the stream takes now.
 function JobStream.append(stream, last, entry, now_ms)
-  local from = last and tonumber(string.match(last.id, "%d+")) or 0
+  local from = last and end_offset(last.id) or 0
   local to = from + entry_bytes + #entry.batch
   local kept_from = math.max(to - Limits.stream_bytes_max, 0)
   redis.call(

@@ -54,6 +54,7 @@ def decode_batch(batch: bytes) -> list[Item]:
     return [Item(group.kind, group.step, value) for group in groups_in(batch) for value in group.values]
 
 
-async def read_entries(topics: Topics, topic: Topic, job_id: bytes, first: str) -> Reply:
+async def read_entries(topics: Topics, topic: Topic, job_id: bytes, first: str, bytes_max: int | None = None) -> Reply:
     """A page that begins with the entry `first`, or with the oldest if there is no such entry."""
-    return await topics.call(READ_STREAM, topic, keys=[stream_key(topic, job_id)], id=job_id, first=first)
+    keys = [stream_key(topic, job_id)]
+    return await topics.call(READ_STREAM, topic, keys=keys, id=job_id, first=first, bytes_max=bytes_max or b"")

@@ -11,7 +11,7 @@ import msgspec
 from simpul_server.queue.streams.entries import NULL, Item, ItemKind, decode_batch, groups_in
 from simpul_server.store.scripts.script_reply import Record, Reply
 
-_ITEMS_PER_PAGE = 2000
+ITEMS_PER_PAGE = 2000
 """A page ends with the entry that reaches this number."""
 _ITEM_ID = re.compile(r"([0-9]{1,16}-[0-9]{1,16})\.([0-9]{1,4})")
 _GAP = Item("gap", None, NULL)
@@ -63,20 +63,24 @@ def parse_cursor(after: str | None) -> Cursor:
     return Cursor(found[1], int(found[2])) if found else UNKNOWN
 
 
+def cursor_after(entry: Record) -> Cursor:
+    return Cursor(entry.id, sum(len(group.values) for group in groups_in(entry.batch)))
+
+
 def is_beyond_its_entry(cursor: Cursor, reply: Reply) -> bool:
     if not reply.entries or reply.entries[0].id != cursor.entry_id:
         return False
-    final_gap_number = 1 + sum(len(group.values) for group in groups_in(reply.entries[0].batch))
+    final_gap_number = 1 + cursor_after(reply.entries[0]).number
     return cursor.number > final_gap_number
 
 
-def page_after(cursor: Cursor, reply: Reply) -> StreamPage:
-    """`reply` is that of queue.read_stream for this cursor."""
+def page_after(cursor: Cursor, reply: Reply, items_wanted: int) -> StreamPage:
+    """`reply` is that of queue.read_stream for this cursor. The entry that reaches `items_wanted` ends the page."""
     if not reply.entries:
         return _page_without_entries(cursor, reply)
     items: list[StreamItem] = []
     for entry in reply.entries:
-        if len(items) >= _ITEMS_PER_PAGE:
+        if len(items) >= items_wanted:
             return StreamPage(items, None, more=True)
         has_gap = _has_gap_between(cursor, entry) if entry is reply.entries[0] else entry.is_gap
         if has_gap:

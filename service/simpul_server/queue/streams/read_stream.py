@@ -12,13 +12,26 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import ConsumersFull, MessageNotKept, MessageUnknown, SubscriptionUnknown
-from simpul_server.limits import CONSUME_WAIT_MS_MAX
+from simpul_server.limits import CONSUME_WAIT_MS_MAX, STREAM_BYTES_MAX
 from simpul_server.queue.admin.inspect import check_known
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.jobs.job_notices import emitted, ended
 from simpul_server.queue.streams.entries import read_entries, stream_key
-from simpul_server.queue.streams.pages import UNKNOWN, Cursor, StreamPage, is_beyond_its_entry, page_after, parse_cursor
+from simpul_server.queue.streams.pages import (
+    ITEMS_PER_PAGE,
+    UNKNOWN,
+    StreamItem,
+    StreamPage,
+    cursor_after,
+    is_beyond_its_entry,
+    page_after,
+    parse_cursor,
+)
+
+_FIRST_READ_BYTES = 8 * 1024
+"""A script cannot count the items of a batch, and what it returns beyond a page is read again for the next page. So a
+page begins with a small read, and each further read is twice as large."""
 
 
 class ReadStreamRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -47,9 +60,10 @@ async def read_stream(queues: QueueContext, request: ReadStreamRequest, caller: 
     topic, job_id = queues.topics.get(request.topic, request.subscription), encode_name("id", request.id)
 
     async def read() -> StreamPage:
-        cursor = parse_cursor(request.after)
+        cursor, read_bytes = parse_cursor(request.after), _FIRST_READ_BYTES
+        items: list[StreamItem] = []
         while True:
-            reply = await read_entries(queues.topics, topic, job_id, cursor.entry_id)
+            reply = await read_entries(queues.topics, topic, job_id, cursor.entry_id, read_bytes)
             if not reply.is_ok:
                 await check_known(queues, topic)
                 raise MessageUnknown(topic=request.topic, id=request.id)
@@ -58,10 +72,12 @@ async def read_stream(queues: QueueContext, request: ReadStreamRequest, caller: 
             if is_beyond_its_entry(cursor, reply):
                 cursor = UNKNOWN
                 continue
-            page = page_after(cursor, reply)
-            if page.items or not page.more:
-                return page
-            cursor = Cursor(reply.entries[-1].id)  # these entries were empty
+            page = page_after(cursor, reply, ITEMS_PER_PAGE - len(items))
+            items += page.items
+            was_largest_read = read_bytes == STREAM_BYTES_MAX
+            if not page.more or len(items) >= ITEMS_PER_PAGE or (items and was_largest_read):
+                return StreamPage(items, page.end, page.more)
+            cursor, read_bytes = cursor_after(reply.entries[-1]), min(2 * read_bytes, STREAM_BYTES_MAX)
 
     if not request.wait_ms:
         return await read()

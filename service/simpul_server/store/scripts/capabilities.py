@@ -89,5 +89,6 @@ DISPENSABLE_ARGUMENTS = (
     Capability("0.13.0", "cache.rate_limit", "with_time"),
     Capability("0.14.0", "cache.put_with_options", "guarded"),
     Capability("0.14.0", "queue.export", "only_cleanups"),
+    Capability("0.15.0", "queue.read_stream", "bytes_max"),
 )
 """Arguments that a call leaves out, whatever their value, if the active script lacks them."""

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from simpul_server.limits import STREAM_BYTES_MAX, STREAM_VALUE_BYTES_MAX
-from simpul_server.queue.streams.entries import stream_key
+from simpul_server.queue.streams.entries import read_entries, stream_key
 from simpul_server.store.connection.memory_limit import MemoryLimit
 from tests.harness.clients.stream_text import GAP, Item, begin, items_in, value
 from tests.harness.in_process.direct_jobs import HOUR_MS, Delivery, bury, deliver, export, send_dead, signal, start
@@ -126,6 +126,42 @@ async def test_page_has_a_bounded_number_of_items(direct_node: DirectNode, deliv
     page = await read(direct_node)
     assert (len(page["items"]), page["more"], page["end"]) == (2000, True, None)
     assert len(await read_all(direct_node)) == 3000
+
+
+@pytest.mark.parametrize(
+    ("batch_sizes", "width"),
+    [
+        pytest.param([1000] * 20, 5, id="bursts"),
+        pytest.param([1, 1, 1, 1000, 1000] * 10, 5, id="bursts between single values"),
+        pytest.param([300] * 60, 40, id="lines of a log"),
+    ],
+)
+async def test_late_read_takes_from_redis_at_most_three_times_the_stream(
+    direct_node: DirectNode, delivery: Delivery, monkeypatch: pytest.MonkeyPatch, batch_sizes: list[int], width: int
+) -> None:
+    sent: list[Item] = []
+    for number, size in enumerate(batch_sizes, 1):
+        sent += [value(None, f"{len(sent) + position:{width}}") for position in range(size)]
+        await emit(direct_node, delivery, number, *sent[-size:])
+    fetched: list[bytes] = []
+
+    async def read_and_record(*arguments: Any) -> Any:
+        reply = await read_entries(*arguments)
+        fetched.extend(entry.batch for entry in reply.entries)
+        return reply
+
+    monkeypatch.setattr("simpul_server.queue.streams.read_stream.read_entries", read_and_record)
+    assert await read_all(direct_node) == sent
+    assert sum(map(len, fetched)) <= 3 * sum(map(len, set(fetched)))
+
+
+async def test_full_stream_of_large_values_is_one_page(direct_node: DirectNode, delivery: Delivery) -> None:
+    sent = [value(None, f"{number:16000}") for number in range(60)]
+    for number, item in enumerate(sent, 1):
+        await emit(direct_node, delivery, number, item)
+    await direct_node.ask("/queue/ack", **delivery)
+    page = await read(direct_node)
+    assert (items_in(page), page["end"]) == (sent, "done")
 
 
 @pytest.mark.parametrize(
