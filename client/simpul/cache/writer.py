@@ -93,6 +93,6 @@ class CacheWriter:
             self._skip_logged_at = now
             _log.warning(
                 "An evictable cache value was not stored, because Redis has no room. If this continues, consume "
-                "messages, purge dead letters or finished jobs, or raise maxmemory. A purged job that still has its "
-                "row in an outbox runs again. This is logged at most once a minute."
+                "messages, purge dead letters or finished jobs, or raise maxmemory on every server. A purged job that "
+                "still has its row in an outbox runs again. This is logged at most once a minute."
             )

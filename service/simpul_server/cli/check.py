@@ -2,7 +2,7 @@
 
 import json
 import os
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -31,7 +31,7 @@ def check(redis_url: str | None, as_json: bool) -> None:
 
     It needs no node, changes no data and leaves no key. Other users of this machine can read the arguments of a
     program: give a URL with a password as @FILE, or in the variable REDIS_URL. The exit code is 1 if Simpul does not
-    work there.
+    work there, or if Redis is still loading its data.
     """
     import asyncio  # noqa: PLC0415
 
@@ -67,7 +67,7 @@ def check(redis_url: str | None, as_json: bool) -> None:
         lines = _lines(findings, has_electors=has_electors) if works else _faults(findings)
         click.echo("\n".join([*lines, *warning_lines]))
     if not works:
-        if not redis_url:
+        if not redis_url and not _is_only_loading(findings):
             note(f"to check a Redis that only the nodes reach, run this beside one:\n{in_container('check')}")
         raise click.exceptions.Exit(1)
 
@@ -79,11 +79,22 @@ def _promises(findings: Sequence["Finding"]) -> dict[str, bool]:
     return {promise.name.lower(): promise not in broken for promise in Promise}
 
 
+def _is_only_loading(findings: Sequence["Finding"]) -> bool:
+    return all(finding.is_loading for finding in findings if finding.fault)
+
+
 def _faults(findings: Sequence["Finding"]) -> Iterable[str]:
-    yield from entry("no", "Simpul does not work on this Redis", "red")
+    if _is_only_loading(findings):
+        yield from entry("unknown", "Redis is still loading, so it cannot be checked yet", "yellow")
+    else:
+        yield from entry("no", "Simpul does not work on this Redis", "red")
     for finding in findings:
-        if finding.fault:
+        if finding.is_loading:
+            yield from entry("wait", f"{finding.address}: {finding.fault}", "yellow")
+        elif finding.fault:
             yield from entry("wrong", f"{finding.address}: {finding.fault}", "red")
+            for risk in finding.risks:
+                yield from entry("warning", f"{finding.address}: {risk}", "yellow")
 
 
 def _lines(findings: Sequence["Finding"], *, has_electors: bool) -> Iterable[str]:
@@ -104,8 +115,14 @@ def _lines(findings: Sequence["Finding"], *, has_electors: bool) -> Iterable[str
         yield from entry("note", "if the address is that of HAProxy, use `balance roundrobin`")
     for promise, holds in zip(Promise, _promises(findings).values(), strict=True):
         yield from entry("promised", promise.value, "green") if holds else entry("at risk", promise.value, "yellow")
-    for risk in dict.fromkeys(risk for finding in findings for risk in finding.risks):
-        where = [finding.address for finding in findings if risk in finding.risks]
-        yield from entry(
-            "warning", str(risk) if len(where) == len(findings) else f"{', '.join(where)}: {risk}", "yellow"
-        )
+    for text in _merged({finding.address: finding.notes for finding in findings}):
+        yield from entry("note", text)
+    for text in _merged({finding.address: [str(risk) for risk in finding.risks] for finding in findings}):
+        yield from entry("warning", text, "yellow")
+
+
+def _merged(texts_by_address: Mapping[str, Sequence[str]]) -> Iterable[str]:
+    """Each text once. It begins with the addresses of its primaries, unless it applies to all."""
+    for text in dict.fromkeys(text for texts in texts_by_address.values() for text in texts):
+        addresses = [address for address, texts in texts_by_address.items() if text in texts]
+        yield text if len(addresses) == len(texts_by_address) else f"{', '.join(addresses)}: {text}"

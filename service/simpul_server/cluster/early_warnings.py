@@ -50,7 +50,8 @@ _STORE_KINDS: tuple[WarningKind, ...] = ("memory", "no_failover", "slow_replica"
 _GUIDANCE: dict[WarningKind, tuple[str, str]] = {
     "memory": (
         "See what fills it with `simpul queue list --sort depth`, `--sort dead` and `--sort finished`. Consume "
-        "messages, purge dead letters or finished jobs, invalidate cache values, or raise maxmemory. "
+        "messages, purge dead letters or finished jobs, invalidate cache values, or raise maxmemory on every server. "
+        "Keys of other programs count too. "
         "A purged job that still has its row in an outbox runs again.",
         "simpulredismemoryhigh",
     ),

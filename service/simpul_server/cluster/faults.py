@@ -24,7 +24,8 @@ _AWAIT_ADDRESS = "Writes resume when the address leads to the new primary, the r
 _AWAIT_ELECTORS = (
     "Writes resume when the failover ends, the replica is back, or a majority of the sentinels (in a Redis Cluster, of "
     "the primaries) confirms the primary. During an election, all sentinels must confirm it. Reconnect them. "
-    "If you know that they are down, set min-replicas-to-write to 0, or SIMPUL_IN_SYNC_MIN if you use it."
+    "If you know that they are down, set min-replicas-to-write to 0, or SIMPUL_IN_SYNC_MIN if you use it, until they "
+    "return. A failover can then lose writes, with the former also those of other programs."
 )
 
 

@@ -89,8 +89,8 @@ class Settings:
     this long, the node also closes the connection."""
     durability: str = _setting("SIMPUL_DURABILITY", "replicas", "choice", "primary, replicas or fsync")
     """Where a write must be before it is acknowledged. `primary`: the memory of the Redis primary. `replicas`: its
-    in-sync replicas too, if it has any. `fsync`: also the disk of the primary; this needs Redis 7.2 and `appendonly
-    yes`. Use the same value on every node."""
+    in-sync replicas too, if it has any. `fsync`: also the disk of the primary; this needs Redis 7.2 and the
+    append-only file (`simpul check` says how to turn it on safely). Use the same value on every node."""
     in_sync_min: str = _setting("SIMPUL_IN_SYNC_MIN", "", "replicas", "empty, or 0-9")
     """With fewer in-sync replicas, writes are refused with store_too_few_replicas. Empty means the
     `min-replicas-to-write` of Redis. `SIMPUL_DURABILITY=primary` allows none above 0. Use the same value on every

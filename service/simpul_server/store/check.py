@@ -56,6 +56,8 @@ _CONNECTION_ERRORS = (
     "connect call",
 )
 """Parts of the errors that a wrong address or a wrong choice about TLS causes."""
+_LOADING_ERRORS = ("Redis is loading", "still loading")
+"""Parts of the errors of a server that is loading. The search for primaries passes on only their text."""
 _Failure = DialError | SimpulError | TimeoutError | OSError
 
 
@@ -70,6 +72,9 @@ class Finding(NamedTuple):
     risks: tuple[Risk, ...] = ()
     replicas: int | None = None
     """How many are connected; None if that is unknown."""
+    notes: tuple[str, ...] = ()
+    is_loading: bool = False
+    """Whether the only known fault is that it is still loading its data."""
 
 
 class Check:
@@ -99,7 +104,7 @@ class Check:
         try:
             holders = await find_primaries(self._keys.partitions, self._url, self._timeout_s)
         except DialError as error:
-            return [Finding(", ".join(self._url.seeds), self._describe(error))]
+            return [self._failed(", ".join(self._url.seeds), error)]
         one_partition_at = {server: partition for partition, server in holders.items()}
         return await asyncio.gather(*(self._primary(*entry) for entry in sorted(one_partition_at.items())))
 
@@ -118,11 +123,13 @@ class Check:
         def send(*words: Any) -> "asyncio.Future[Any]":
             return shared.send(hiredis.pack_command(words))
 
+        guards_off: tuple[Risk, ...] = ()
         try:
             with closing(await dial(server, client_name=_CLIENT_NAME, timeout_s=timeout_s)) as line:
                 info = await read_info(line, timeout_s)
                 shared.attach(line.detach())
                 offers = await examine(send, server, info, self._rights)
+                guards_off = tuple(offers.guards_off)
                 await self._write_and_publish(send, server, partition)
                 with_key = Rights(self._keys, of_redis_cluster=self._rights.of_redis_cluster, partition=partition)
                 offers = replace(offers, untested=await with_key.check(send, server))
@@ -142,7 +149,8 @@ class Check:
                     prober = ReplicaProber(self._url.server, send, client_name=_CLIENT_NAME)
                     probes = await prober.probe(replication.copied, replication, found.replication_id, wait_s=None)
         except (DialError, SimpulError, TimeoutError, OSError) as error:
-            return Finding(server.address, self._describe(error))
+            # A full cache fails the check, and more memory alone would not make it safe.
+            return self._failed(server.address, error)._replace(risks=guards_off)
         finally:
             shared.close("the check is over")
         can_wait = found.has_both_ids and offers.allows("WAIT")
@@ -151,7 +159,7 @@ class Check:
             return Finding(server.address, f"{fault}. Start more replicas, or lower the setting.")
         risks = self._risks_of(offers, replication, probes, minimum)
         replicas = offers.replicas if offers.shows_replicas else None
-        return Finding(server.address, "", found.version, round_trip_ms, tuple(risks), replicas)
+        return Finding(server.address, "", found.version, round_trip_ms, tuple(risks), replicas, tuple(offers.notes))
 
     async def _wait_for_fsync(self, server: Server, found: Incarnation, partition: Partition, offers: Offers) -> None:
         """Passes one write through the barrier of a node. Without CONFIG, nothing else reveals `appendfsync no`."""
@@ -179,6 +187,12 @@ class Check:
                 await subscriber.read()
             except DialError:
                 raise DialError("messages that scripts publish do not reach subscribers") from None
+
+    def _failed(self, address: str, error: _Failure) -> Finding:
+        if any(words in str(error) for words in _LOADING_ERRORS):
+            fault = "Redis is loading its data. Check again when `INFO persistence` shows `loading:0`."
+            return Finding(address, fault, is_loading=True)
+        return Finding(address, self._describe(error))
 
     def _describe(self, error: _Failure) -> str:
         if isinstance(error, SimpulError):

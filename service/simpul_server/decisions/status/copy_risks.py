@@ -3,25 +3,35 @@
 from collections.abc import Iterator, Mapping
 
 from simpul_server.decisions.replicated.commands import InSync, Replica
+from simpul_server.store.connection import advice
+from simpul_server.store.connection.incarnation import UNKNOWN
 from simpul_server.store.connection.offers import FAILOVER_LOSES, Offers, Promise, Risk
 from simpul_server.store.durability.replica_probe import Probe, Problem
 from simpul_server.store.durability.replication import Replication
 
 _KEPT = (Promise.MESSAGES_KEPT,)
 _BLOCKS_LOCKS = "blocks new locks while a node is missing"
+_RECONNECT = (
+    "A new address takes effect after `CLIENT KILL TYPE master` on the replica, and other programs get it too: "
+    "see docs/operate/redis.md#replicas-that-nodes-cannot-reach"
+)
 _UNVERIFIED: dict[Problem | None, tuple[str, str]] = {
     Problem.UNREACHABLE: (
         "Simpul cannot connect to the replica {address} ({error})",
-        "If you run the replica, give it the credentials of REDIS_URL, and set replica-announce-ip and "
-        "replica-announce-port to an address that the nodes can reach. If a managed Redis does not allow that, keep "
-        "all nodes running during failovers, and lower the alert SimpulRedisRestarted to a ticket",
+        "If you run the replica, add the credentials of REDIS_URL there, and set replica-announce-ip and "
+        f"replica-announce-port to an address that the nodes can reach. {_RECONNECT}. If a managed Redis does not "
+        "allow that, keep all nodes running during failovers, and lower the alert SimpulRedisRestarted to a ticket",
     ),
     Problem.WRONG_SERVER: (
         "the address {address} does not identify one replica of this primary",
-        "Set replica-announce-ip and replica-announce-port so that each replica has an address of its own",
+        "Set replica-announce-ip and replica-announce-port so that each replica has an address of its own. "
+        f"{_RECONNECT}",
     ),
     Problem.SYNCHRONIZING: ("the replica {address} is still loading its copy", "Wait until it has finished"),
-    Problem.CLOCK_AHEAD: ("the clock of the replica {address} is ahead of the primary's", "Synchronize the clocks"),
+    Problem.CLOCK_AHEAD: (
+        "the clock of the replica {address} is ahead of the primary's",
+        "Synchronize the clocks by slewing them, because a step also moves the expiry of all programs' keys",
+    ),
     None: ("the leader has not verified the replica {address}", "If this persists, run `simpul check` on the leader"),
 }
 """The cause and the action for each problem. None: the probe of this node found no problem, but the leader's did."""
@@ -39,11 +49,11 @@ def risks_of(
     has_electors: bool,
 ) -> list[Risk]:
     """The risks of the server and of its replicas. `durability` is the setting of this node, and `probes` has the
-    results for `replicas_to_probe`. `has_electors` is False if REDIS_URL names one server."""
-    risks = offers.risks
+    results for the connected replicas. `has_electors` is False if REDIS_URL names one server."""
+    risks = [*offers.risks, *_of_replica_memory(offers, probes)]
     if durability == "fsync" and offers.can_fsync and offers.appendfsync == "no":
         cause, effect = "SIMPUL_DURABILITY=fsync with appendfsync no", "Redis never fsyncs, so writes are refused"
-        risks.insert(0, Risk("fsync_disabled", cause, effect, "Set appendfsync always", ()))
+        risks.insert(0, Risk("fsync_disabled", cause, effect, advice.FSYNC_ALWAYS, ()))
     if durability == "fsync" and offers.can_fsync:
         risks = [risk for risk in risks if risk.name not in ("crash_loses", "crash_unknown")]
     if durability == "fsync":
@@ -74,6 +84,28 @@ def replicas_to_probe(replication: Replication, in_sync: InSync | None) -> list[
     """The connected replicas whose state the log does not explain: all but the verified members of the in-sync set."""
     verified = {replica.address for replica in in_sync.replicas if replica.run_id} if in_sync else set()
     return sorted(replication.copied.keys() - verified)
+
+
+def _of_replica_memory(offers: Offers, probes: Mapping[str, Probe]) -> Iterator[Risk]:
+    """The risks of memory settings that take effect when a replica is promoted. They break no promise until then."""
+    evicting, smaller = [], []
+    limit = offers.info.get("maxmemory", "")
+    for address, probe in sorted(probes.items()):
+        if probe.is_backup:
+            continue
+        policy = probe.maxmemory_policy or UNKNOWN
+        if policy.startswith(("allkeys-", "volatile-")):
+            evicting.append(f"the replica {address} has maxmemory-policy {policy}")
+        if probe.maxmemory and limit.isdecimal() and (limit == "0" or probe.maxmemory < int(limit)):
+            smaller.append(f"the replica {address} has maxmemory {probe.maxmemory} with the policy {policy}")
+    if evicting:
+        effect = "after a failover to it, a full Redis evicts held locks, and with allkeys-* also messages"
+        yield Risk("replica_evicts", "; ".join(evicting), effect, advice.STOP_EVICTION, ())
+    if smaller:
+        primary_limit = "no limit" if limit == "0" else limit
+        cause = f"{'; '.join(smaller)}, and its primary has {primary_limit}"
+        effect = "after a failover to it, Redis can be full at once, and then evicts keys or refuses writes"
+        yield Risk("replica_memory_lower", cause, effect, advice.RAISE_REPLICA_MEMORY, ())
 
 
 def _of_replicas(

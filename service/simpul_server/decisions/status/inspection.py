@@ -13,10 +13,12 @@ from simpul_server.decisions.node.fence import Fence
 from simpul_server.decisions.replicated.accepted import is_accepted_primary
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.status.copy_risks import replicas_to_probe, risks_of
+from simpul_server.decisions.status.failover_risks import PROBE_WAIT_S
 from simpul_server.errors import SimpulError
 from simpul_server.store.connection.error_replies import typed_error
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.offers import ask_offers
+from simpul_server.store.durability.replica_probe import RESPONSE_S
 from simpul_server.store.durability.replication import replication_of
 from simpul_server.store.topology.primaries import Primaries
 
@@ -120,10 +122,15 @@ async def _view(link: Link, primaries: Primaries, machine: DecisionMachine, dura
         offers = await ask_offers(link.execute, info, link.offers.untested if link.offers else {})
     except SimpulError:
         return None
+    if link.offers:
+        offers = offers.limited_to(link.offers)
     in_sync = machine.state.in_sync_of(incarnation.run_id)
     replication, probes = replication_of(info), {}
-    if replication and durability != "primary" and (addresses := replicas_to_probe(replication, in_sync)):
-        probes = await link.replica_prober.probe(addresses, replication, offers.info.get("master_replid", ""))
+    if replication and replication.copied:
+        # A slow probe is worth the longer wait only if the log does not explain the state of its replica.
+        wait_s = RESPONSE_S if durability != "primary" and replicas_to_probe(replication, in_sync) else PROBE_WAIT_S
+        replication_id = offers.info.get("master_replid", "")
+        probes = await link.replica_prober.probe(replication.copied, replication, replication_id, wait_s=wait_s)
     risks = risks_of(offers, replication, in_sync, durability, probes, has_electors=not primaries.has_one_address)
     return RedisView(
         incarnation=str(incarnation),

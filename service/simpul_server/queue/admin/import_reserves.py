@@ -54,7 +54,7 @@ class ImportReserves:
             self._warned_of = topic.name
             log.warning(
                 "Redis has no room for the reserves of the import into %r, so the ends of its messages may take Redis "
-                "above maxmemory. Raise maxmemory before they are delivered",
+                "above maxmemory. Raise maxmemory on every server before they are delivered",
                 topic.name,
             )
         if self._scripts.is_nearly_full(topic.partition):

@@ -12,6 +12,8 @@ from typing import Any, NamedTuple
 
 import hiredis
 
+from simpul_server.store.connection import advice
+from simpul_server.store.connection.first_rewrite import is_aof_incomplete
 from simpul_server.store.connection.incarnation import UNKNOWN, fields_of
 from simpul_server.store.connection.redis_permissions import Send
 
@@ -70,10 +72,17 @@ class Offers:
     """The replies to those of OPTIONAL that the server has and allows."""
     untested: Mapping[str, str] = field(default_factory=dict)
     """The errors, by command, of the permission probes that could not run."""
+    is_aof_incomplete: bool = False
+    """Whether `appendonly` was just turned on, and the first rewrite had not ended when the server was examined."""
 
     def allows(self, command: str) -> bool:
         """Whether this command of OPTIONAL can be used."""
         return command in self.replies
+
+    def limited_to(self, at_connect: "Offers") -> "Offers":
+        """Without the waits that the server refused when a node connected. It uses them only after a reconnect."""
+        replies = {name: reply for name, reply in self.replies.items() if name == "CONFIG" or at_connect.allows(name)}
+        return replace(self, replies=replies)
 
     def with_info(self, info: bytes) -> "Offers":
         return replace(self, info=fields_of(info))
@@ -134,10 +143,9 @@ class Offers:
                 "with everysec, Valkey and Redis 7 may confirm a write before it is on the disk, so a crash of the "
                 "machine can lose the last second of acknowledged writes"
             )
-            return [Risk("fsync_early", cause, effect, "Set appendfsync always", kept)]
+            return [Risk("fsync_early", cause, effect, advice.FSYNC_ALWAYS, kept)]
         cause, effect = "SIMPUL_DURABILITY=fsync is not supported here", "responses do not wait for the disk"
-        action = "Use Redis 7.2 or later with appendonly yes, and allow WAITAOF"
-        return [] if self.can_fsync else [Risk("fsync_absent", cause, effect, action, kept)]
+        return [] if self.can_fsync else [Risk("fsync_absent", cause, effect, advice.ENABLE_WAITAOF, kept)]
 
     @property
     def _may_confirm_fsync_early(self) -> bool:
@@ -154,6 +162,14 @@ class Offers:
         losses = (risk._replace(effect=risk.effect + locks) for risk in self._durability())
         return [*off, *self._untested(), *losses]
 
+    @property
+    def notes(self) -> list[str]:
+        """What `simpul check` points out besides the risks. Nodes do not warn of it."""
+        if self.info.get("maxmemory") != "0":
+            return []
+        effect = "publishes and puts can fill the memory of the machine, and locks and consumers then stop with Redis"
+        return [f"no maxmemory: {effect}. {advice.SET_MAXMEMORY}"]
+
     def _untested(self) -> Iterator[Risk]:
         if self.untested:
             probes = ", ".join(f"{command} ({error})" for command, error in self.untested.items())
@@ -163,7 +179,7 @@ class Offers:
 
     def _eviction(self) -> Iterator[Risk]:
         policy = self.maxmemory_policy
-        cause, action = f"maxmemory-policy {policy}", "Set maxmemory-policy noeviction"
+        cause, action = f"maxmemory-policy {policy}", advice.STOP_EVICTION
         if policy.startswith("allkeys-"):
             effect = "one holder of a lock is not promised, because a full Redis evicts held locks, and messages too"
             yield Risk("evicts_any_key", cause, effect, action, _BY_EVICTION)
@@ -176,7 +192,7 @@ class Offers:
             yield Risk("evicts_expiring_keys", cause, effect, action, (Promise.NOTHING_EVICTED,))
         elif policy != "noeviction":
             effect = "it is not known whether Redis evicts held locks. If it does, one holder of a lock is not promised"
-            action = "Make sure that the eviction policy is noeviction at the provider"
+            action = f"Look the policy up at the provider. {action}"
             yield Risk("eviction_unknown", cause, effect, action, _BY_EVICTION)
 
     def _identity(self) -> Iterator[Risk]:
@@ -196,10 +212,14 @@ class Offers:
             yield Risk("memory_unknown", f"INFO lacks {absent}", effect, action, (Promise.ROOM_FOR_LOCKS,))
 
     def _durability(self) -> Iterator[Risk]:
-        kept, always = (Promise.MESSAGES_KEPT,), "Set appendfsync always"
+        kept, always = (Promise.MESSAGES_KEPT,), advice.FSYNC_ALWAYS
+        if self.is_aof_incomplete:
+            cause = "the first rewrite of the append-only file has not ended"
+            effect = "a restart with appendonly yes would lose the keys of all programs"
+            yield Risk("aof_incomplete", cause, effect, advice.AWAIT_FIRST_REWRITE, ())
         if self.appendonly == "no":
-            effect = "a restart loses every message, lock and value"
-            yield Risk("restart_loses", "appendonly no", effect, "Set appendonly yes", kept)
+            effect = "a crash loses what came after the last snapshot, and without snapshots a restart loses everything"
+            yield Risk("restart_loses", "appendonly no", effect, advice.ENABLE_AOF, kept)
         elif self.appendfsync == "everysec":
             effect = "a crash loses up to 1 s of acknowledged publishes"
             yield Risk("crash_loses", "appendfsync everysec", effect, always, kept)
@@ -221,9 +241,7 @@ class Offers:
             action = "See what the provider promises for a failover"
             yield Risk("failover_loses", "INFO does not show its replicas", effect, action, kept)
         elif self.replicas and not self.allows("WAIT"):
-            yield Risk(
-                "failover_loses", "it has replicas and refuses WAIT", FAILOVER_LOSES, "Allow WAIT if you can", kept
-            )
+            yield Risk("failover_loses", "it has replicas and refuses WAIT", FAILOVER_LOSES, advice.ALLOW_WAIT, kept)
         elif self.replicas and self._absent("role", "run_id", "master_replid", "master_repl_offset"):
             yield Risk("failover_loses", "INFO does not show what its replicas have", FAILOVER_LOSES, "", kept)
 
@@ -235,4 +253,5 @@ async def ask_offers(send: Send, info: bytes, untested: Mapping[str, str]) -> Of
     """Try the optional commands on the server whose reply to INFO this is. Raises the errors of `send`."""
     replies = zip(OPTIONAL, await asyncio.gather(*(send(*words) for words in OPTIONAL.values())), strict=True)
     allowed = {name: reply for name, reply in replies if not isinstance(reply, hiredis.ReplyError)}
-    return Offers(fields_of(info), allowed, untested)
+    fields = fields_of(info)
+    return Offers(fields, allowed, untested, await is_aof_incomplete(send, fields))

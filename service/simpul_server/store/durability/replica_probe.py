@@ -60,6 +60,10 @@ class Probe(NamedTuple):
     """Whether other replicas are chained to it. No response waits for those."""
     response_s: float = 0.0
     """How long it took to connect and verify it."""
+    maxmemory: int = 0
+    """Its memory limit in bytes; 0 if it has none, or that is unknown."""
+    maxmemory_policy: str = ""
+    """Empty if that is unknown."""
 
 
 class ReplicaProber:
@@ -148,11 +152,16 @@ class ReplicaProber:
             return Probe(problem=Problem.SYNCHRONIZING)
         if not is_replica or not info.get("run_id") or address in replication.ambiguous:
             return Probe(problem=Problem.WRONG_SERVER)
-        is_backup = info.get("slave_priority") == "0" and info.get("cluster_enabled") != "1"
-        has_replicas = any(",state=online," in value for value in info.values())
+        maxmemory = info.get("maxmemory", "")
+        probe = Probe(
+            is_backup=info.get("slave_priority") == "0" and info.get("cluster_enabled") != "1",
+            has_replicas=any(",state=online," in value for value in info.values()),
+            maxmemory=int(maxmemory) if maxmemory.isdecimal() else 0,
+            maxmemory_policy=info.get("maxmemory_policy", ""),
+        )
         if await self._is_clock_ahead(info):
-            return Probe(problem=Problem.CLOCK_AHEAD, is_backup=is_backup, has_replicas=has_replicas)
-        return Probe(info["run_id"], is_backup=is_backup, has_replicas=has_replicas)
+            return probe._replace(problem=Problem.CLOCK_AHEAD)
+        return probe._replace(run_id=info["run_id"])
 
     async def _info(self, address: str) -> dict[str, str]:
         with closing(await self.dial(address)) as line:

@@ -40,7 +40,7 @@ _SURVEYS_MAX = 3
 MOVE_ACTION = (
     "Do not stop the old primary or its replicas, or restart the nodes. If the other server has only restarted, make "
     "it a replica. To move to it, first move the address back and make it a replica. Promote it when `simpul status` "
-    "shows it in sync."
+    "shows it in sync. A server that becomes a replica loses its own data, also that of other programs."
 )
 
 

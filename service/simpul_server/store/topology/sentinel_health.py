@@ -10,7 +10,8 @@ from simpul_server.store.topology.sentinel_view import SentinelView
 
 OMISSION_ACTION = (
     "List each sentinel in REDIS_URL, or allow +sentinel|myid and +sentinel|sentinels and let the sentinels announce "
-    "addresses that the nodes can reach. If sentinels were removed, run SENTINEL RESET on the others."
+    "addresses that the nodes can reach. If sentinels were removed, run `SENTINEL RESET <name>` on the others, "
+    "30 s apart, and only while the primary and all replicas work: docs/operate/runbook.md#remove-a-sentinel."
 )
 _OMISSION_EFFECT = "A network partition can lose acknowledged writes, and a lost host can stop writes."
 

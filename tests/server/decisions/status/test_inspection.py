@@ -11,6 +11,7 @@ from simpul_server.decisions.replicated.commands import ChangeSetting, Request
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.status import inspection
 from simpul_server.decisions.status.copy_risks import risks_of
+from simpul_server.store.connection.advice import FSYNC_ALWAYS
 from simpul_server.store.connection.offers import GUARDS, Offers
 
 SAFE = {"run_id": "a", "master_replid": "b", "maxmemory": "0", "used_memory": "1", "maxmemory_policy": "noeviction"}
@@ -59,7 +60,7 @@ def test_each_setting_that_may_lose_data_is_one_risk(settings, words, allows_two
 def test_fsync_is_warned_of_where_waitaof_may_confirm_too_early(version, appendfsync, is_warned):
     server = Offers({**SAFE, "redis_version": version}, {"CONFIG": [b"appendfsync", appendfsync], "WAITAOF": [1, 0]})
     found = risks_of(server, None, None, "fsync", {}, has_electors=False)
-    assert [(risk.name, risk.action) for risk in found] == [("fsync_early", "Set appendfsync always")] * is_warned
+    assert [(risk.name, risk.action) for risk in found] == [("fsync_early", FSYNC_ALWAYS)] * is_warned
     assert server.fsync_off == found, "the log has the same warning"
     without_fsync = risks_of(server, None, None, "replicas", {}, has_electors=False)
     assert "fsync_early" not in [risk.name for risk in without_fsync]

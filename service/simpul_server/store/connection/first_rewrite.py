@@ -1,0 +1,34 @@
+"""Detects the first rewrite after `CONFIG SET appendonly yes`.
+
+INFO shows `aof_enabled:1` at once, but Redis has no usable append-only file until that rewrite has ended.
+"""
+
+from collections.abc import Mapping
+
+from simpul_server.store.connection.incarnation import fields_of
+from simpul_server.store.connection.redis_permissions import Send
+
+
+async def is_aof_incomplete(send: Send, info: Mapping[str, str]) -> bool:
+    """Whether that rewrite is scheduled or running, or has failed. Raises the errors of `send`."""
+    is_pending = "1" in (info.get("aof_rewrite_in_progress"), info.get("aof_rewrite_scheduled"))
+    has_failed = info.get("aof_last_bgrewrite_status") == "err"
+    if info.get("aof_base_size") != "0" or not (is_pending or has_failed):
+        return False
+    if info.get("aof_current_size") == "0":
+        return True
+    # A server that started empty with `appendonly yes` has no base size either, although its file is complete. Since
+    # Redis 7, only the commands that it has run distinguish its first routine rewrite.
+    reply = await send("INFO", "commandstats")
+    stats = fields_of(reply) if isinstance(reply, bytes) else {}
+    if "cmdstat_info" not in stats:
+        return True
+    rewrites = max(int(info.get("aof_rewrites") or 0), 1)
+    were_all_requested = _successful_calls(stats, "bgrewriteaof") >= rewrites
+    return _successful_calls(stats, "config|set") > 0 and not were_all_requested
+
+
+def _successful_calls(stats: Mapping[str, str], command: str) -> int:
+    entries = (entry.partition("=") for entry in stats.get(f"cmdstat_{command}", "").split(","))
+    counts = {name: int(value) for name, _, value in entries if value.isdecimal()}
+    return counts.get("calls", 0) - counts.get("failed_calls", 0)
