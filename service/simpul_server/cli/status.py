@@ -3,6 +3,7 @@ cluster.
 """
 
 import json
+import re
 from collections.abc import Iterable, Mapping
 from textwrap import wrap
 from typing import Any
@@ -18,6 +19,10 @@ _LOSSES_SHOWN = 3
 _GENERATIONS_SHOWN = 5
 _MISMATCHES_SHOWN = 8
 _LABEL = 12
+_QUOTED_COMMAND = re.compile(r"`[^`]+`")
+_ACL_COMMAND = re.compile(r"(ACL SETUSER .+?)\.(?: |$)")
+"""The command in `store_rights_missing`. Redis would accept a part of it, or take the full stop for part of a rule."""
+_NO_BREAK = "\N{NO-BREAK SPACE}"
 
 
 @click.command(cls=OperatorCommand)
@@ -125,8 +130,17 @@ def _redis_lines(cluster: Mapping[str, Any]) -> Iterable[str]:
 
 
 def entry(label: str, text: str, colour: str | None = None) -> Iterable[str]:
-    for at, line in enumerate(wrap(text, WIDTH - _LABEL, break_on_hyphens=False) or [""]):
+    for at, line in enumerate(_wrapped(text) or [""]):
         yield click.style(f"{'' if at else label:<{_LABEL}}", bold=True) + click.style(line, fg=colour)
+
+
+def _wrapped(text: str) -> list[str]:
+    """The lines of a text. Commands and links are never split, because operators copy them."""
+    if acl := _ACL_COMMAND.search(text):
+        return [*_wrapped(text[: acl.start()]), acl[1], *_wrapped(text[acl.end() :])]
+    protected = _QUOTED_COMMAND.sub(lambda command: command[0].replace(" ", _NO_BREAK), text)
+    lines = wrap(protected, WIDTH - _LABEL, break_on_hyphens=False, break_long_words=False)
+    return [line.replace(_NO_BREAK, " ") for line in lines]
 
 
 @click.command(cls=OperatorCommand)
