@@ -126,6 +126,9 @@ OTHER_WORDS = {
     *("client_closed", "step_failed", "transformer_mismatch", "worker_stopped"),
     *("execute_child_workflow", "retries_allowed", "start_workflow"),  # of Temporal and DBOS
     "auth_basic",  # of nginx
+    "priority_steps",  # of Kombu
+    "cached_db",  # of Django
+    "to_dict",  # of the models of SDKs
     "wait_queue",  # a group of keys in lua/keys.toml
     "ignore_maxmemory",  # a function of lua/lib/memory.lua
     "stop_grace_period",  # of Compose
