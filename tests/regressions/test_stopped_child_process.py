@@ -72,11 +72,67 @@ LOCK_IN_HOOK = """
 def locked(job):
     return sp.lock(TOPIC)
 """
+LOCKS_IN_THREADS = """
+from concurrent.futures import ThreadPoolExecutor
+from simpul.redis_lock import Lock
+
+sp = Simpul(timeout=60)
+lock_of_process = sp.lock(f"{TOPIC}/{os.getpid()}").acquire()
+
+def run_command(job):
+    command = start_command()
+    try:
+        while True:
+            job.check()
+            time.sleep(0.01)
+    finally:
+        command.terminate()
+
+def lock_briefly():
+    held = sp.lock(TOPIC).acquire()
+    held.release()
+    return held
+
+def released_by_stop(job):
+    with sp.lock(TOPIC):
+        run_command(job)
+
+def redis_lock_released_by_stop(job):
+    with Lock(sp, TOPIC, timeout=60):
+        run_command(job)
+
+def still_held(job):
+    held = sp.lock(TOPIC).acquire()
+    run_command(job)
+
+def taken_after_stop(job):
+    try:
+        run_command(job)
+    finally:
+        lock_briefly()
+
+def released_before_stop(job):
+    held = lock_briefly()
+    run_command(job)
+
+def taken_before_job(job):
+    try:
+        run_command(job)
+    finally:
+        lock_of_process.release()
+
+@sp.task(TOPIC)
+def convert():
+    atexit.register(note, "exit handler")
+    atexit.register(Path("finish").touch)
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(work, current_job()).result()
+"""
 
 
 @pytest.fixture(autouse=True)
 def _require_stop_timeout(release: Release | None, shop: Shop):
-    if release and not (release.tree / "client/simpul/worker/stop_timeout.py").exists():
+    if release and not any(release.tree.glob("client/simpul/worker/**/stop_timeout.py")):
         pytest.skip("this release has no stop timeout")
     yield
     (shop.folder / "finish").touch()
@@ -84,7 +140,7 @@ def _require_stop_timeout(release: Release | None, shop: Shop):
 
 @pytest.fixture
 def _require_kill(release: Release | None) -> None:
-    if release and not (release.tree / "client/simpul/worker/job_processes.py").exists():
+    if release and not any(release.tree.glob("client/simpul/worker/**/job_processes.py")):
         pytest.skip("this release does not kill the commands of a job that has ended")
 
 
@@ -139,3 +195,20 @@ def test_command_is_killed_at_once_if_a_hook_has_released_a_lock(shop: Shop) -> 
     log_at_exit(worker)
     wait_until(lambda: not is_command_running(shop), "the end of the command")
     assert "checkpoint" not in shop.ledger()
+
+
+@pytest.mark.usefixtures("_require_kill")
+@pytest.mark.parametrize("work", ["released_by_stop", "redis_lock_released_by_stop", "still_held", "taken_after_stop"])
+def test_command_is_killed_at_once_if_a_thread_held_a_lock_at_or_after_the_stop(shop: Shop, work: str) -> None:
+    job, worker = stop_during_job(shop, f"{LOCKS_IN_THREADS}work = {work}")
+    log_at_exit(worker)
+    wait_until(lambda: not is_command_running(shop), "the end of the command")
+    assert "checkpoint" not in shop.ledger()
+    assert (job.status().state, job.status().attempts) == ("ready", 0)
+
+
+@pytest.mark.parametrize("work", ["released_before_stop", "taken_before_job"])
+def test_command_writes_its_checkpoint_despite_an_unrelated_lock_of_a_thread(shop: Shop, work: str) -> None:
+    _, worker = stop_during_job(shop, f"{LOCKS_IN_THREADS}work = {work}")
+    log_at_exit(worker)
+    assert {"checkpoint", "exit handler"} <= set(shop.ledger())

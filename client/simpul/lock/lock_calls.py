@@ -77,6 +77,32 @@ class LockCalls:
                 call.began_at = now
 
 
+class ProcessHolds:
+    """The locks that any thread takes during a job, in a process that runs one job at a time.
+
+    `LockCalls` misses a thread without the job's context variables, such as one of a ThreadPoolExecutor.
+    """
+
+    def __init__(self) -> None:
+        self.was_any_held_since_stop = False
+        self._is_stopped = False
+        self._holds: set[ref[Granted]] = set()
+
+    def on_granted(self, held: Granted) -> None:
+        self._holds.add(ref(held, self._holds.discard))
+        if self._is_stopped:
+            self.was_any_held_since_stop = True
+
+    def on_stop(self) -> None:
+        """Call this before the job learns of the stop timeout, and releases its locks."""
+        self._is_stopped = True
+        holds = [weak() for weak in self._holds.copy()]
+        if any(held is not None and held.left for held in holds):
+            self.was_any_held_since_stop = True
+
+
+of_process: ProcessHolds | None = None
+"""A child of `simpul worker --processes` replaces this for each job. It is None in other processes."""
 of_current_job: ContextVar[LockCalls | None] = ContextVar("simpul_lock_calls", default=None)
 
 
@@ -91,5 +117,7 @@ def releasing(names: tuple[str, ...]) -> AbstractContextManager[None]:
 
 
 def on_granted(held: Granted) -> None:
+    if of_process is not None:
+        of_process.on_granted(held)
     if (calls := of_current_job.get()) is not None:
         calls.holds.add(ref(held, calls.holds.discard))

@@ -74,6 +74,7 @@ class _AttemptInChild(Attempt):
 
     def __init__(self, message: Delivered, worker_name: str, parent: _Parent, *, is_async: bool) -> None:
         super().__init__(message, worker_name)
+        self.process_holds = lock_calls.ProcessHolds()
         self._parent = parent
         self._is_async = is_async
         self._pid = os.getpid()
@@ -97,6 +98,7 @@ class _AttemptInChild(Attempt):
                 if isinstance(frame, frames.Cancel):
                     cancelled(self.message)
                 elif isinstance(frame, frames.Stop):
+                    self.process_holds.on_stop()
                     self.is_past_stop_timeout = True
                     if not self._is_async:
                         self.interruption = WorkerStopped()
@@ -169,6 +171,7 @@ def _handle(
     messages = map(worker.message_of, work.members)
     attempt.set_members([_MemberInChild(message, attempt, index) for index, message in enumerate(messages)])
     attempt.time_limit_s = worker.time_limit_of(attempt)
+    lock_calls.of_process = attempt.process_holds
     outcome: Outcome
     try:
         if loop is None:
@@ -196,9 +199,9 @@ def _handle(
     return ended
 
 
-def _may_have_used_locks(attempt: Attempt) -> bool:
+def _may_have_used_locks(attempt: _AttemptInChild) -> bool:
     calls = in_job_context(attempt.message, lock_calls.of_current_job.get)
-    return calls is None or calls.is_used
+    return calls is None or calls.is_used or attempt.process_holds.was_any_held_since_stop
 
 
 def _flush_output() -> None:
