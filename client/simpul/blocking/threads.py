@@ -16,7 +16,7 @@ from collections.abc import Callable
 from typing import Any
 
 from simpul.common.clock import steady_s
-from simpul.common.process import start_thread
+from simpul.common.process import are_threads_greenlets, start_thread
 from simpul.common.warn_once import warn_once
 
 _log = logging.getLogger("simpul")
@@ -123,8 +123,7 @@ class Timers:
 
 def _gevent_hub() -> Any:
     """The event loop of the current OS thread, if threads are greenlets."""
-    monkey = sys.modules.get("gevent.monkey")
-    return sys.modules["gevent"].get_hub() if monkey and monkey.is_module_patched("threading") else None
+    return sys.modules["gevent"].get_hub() if are_threads_greenlets() else None
 
 
 class CallThreads:

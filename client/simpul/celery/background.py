@@ -13,7 +13,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import TypeVar
 
-from simpul.common.process import ProcessLocal
+from simpul.common.process import ProcessLocal, are_threads_greenlets
 
 Result = TypeVar("Result")
 Action = Callable[[], object]
@@ -39,8 +39,7 @@ class Bridge:
 
 
 def open_bridge() -> Bridge:
-    monkey = sys.modules.get("gevent.monkey")
-    return _GeventBridge() if monkey and monkey.is_module_patched("threading") else Bridge()
+    return _GeventBridge() if are_threads_greenlets() else Bridge()
 
 
 def is_on_second_loop() -> bool:

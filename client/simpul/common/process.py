@@ -63,6 +63,12 @@ def new_mutex() -> threading.Lock:
     return threading.Lock()
 
 
+def are_threads_greenlets() -> bool:
+    """Whether gevent has patched `threading`. Its module lacks the function while another thread is importing it."""
+    is_module_patched = getattr(sys.modules.get("gevent.monkey"), "is_module_patched", None)
+    return is_module_patched is not None and bool(is_module_patched("threading"))
+
+
 def is_uwsgi_master() -> bool:
     """Whether uWSGI forks its workers from this process. One that is forked while a thread runs Python code hangs."""
     uwsgi = sys.modules.get("uwsgi")

@@ -77,8 +77,9 @@ def about_own_hold(fields: dict[str, Any], owner: str, kind: str, caller: str) -
 
 
 def _is_in_event_loop() -> bool:
-    asyncio = sys.modules.get("asyncio")  # blocking programs need not load it
-    return asyncio is not None and asyncio._get_running_loop() is not None
+    # A blocking program need not load asyncio, or may be importing it in another thread.
+    running_loop = getattr(sys.modules.get("asyncio"), "_get_running_loop", None)
+    return running_loop is not None and running_loop() is not None
 
 
 def in_client_name(field: str) -> str:

@@ -86,8 +86,9 @@ def _messages_at_once(workers: Sequence[RegisteredWorker], processes: int | None
 def _is_reimport_by_multiprocessing() -> bool:
     """Whether this is a new process of `multiprocessing` that is still importing its parent's main module. It does so
     with the start methods "spawn" and "forkserver", the default on Linux since Python 3.14."""
-    multiprocessing = sys.modules.get("multiprocessing")
-    return multiprocessing is not None and getattr(multiprocessing.current_process(), "_inheriting", False)
+    # The module lacks this function while another thread is still importing it.
+    current_process = getattr(sys.modules.get("multiprocessing"), "current_process", None)
+    return current_process is not None and getattr(current_process(), "_inheriting", False)
 
 
 async def run_crews(

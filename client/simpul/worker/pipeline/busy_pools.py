@@ -60,8 +60,8 @@ class _Stacks:
 
 
 def _gevent_greenlets() -> list[Any]:
-    if "gevent" not in sys.modules:
+    greenlet = getattr(sys.modules.get("greenlet"), "greenlet", None)  # another thread may still be importing gevent
+    if greenlet is None or "gevent" not in sys.modules:
         return []
-    greenlet = sys.modules["greenlet"].greenlet
     # Not isinstance, which would evaluate a lazy object such as Django's settings.
     return [candidate for candidate in gc.get_objects() if issubclass(type(candidate), greenlet)]
