@@ -18,6 +18,7 @@ import msgspec
 
 from simpul.common.orm_rows import warn_of_omissions
 from simpul.common.payload.alias_loss import warning_of_aliases
+from simpul.common.payload.hidden_input import hide_enum_value, hiding_input
 from simpul.common.payload.sqlmodel_decoding import converting_rows
 from simpul.common.payload.unions import Codec, Placeholder, with_placeholders
 
@@ -102,7 +103,11 @@ def decode(raw: bytes | msgspec.Raw, kind: Any = None) -> Any:
     except TypeError:
         # A type that cannot be hashed, for example an annotation with a dictionary, cannot be a key of this cache.
         decoder = _decoder.__wrapped__(kind)
-    return decoder(bytes(raw))
+    try:
+        return decoder(bytes(raw))
+    except msgspec.ValidationError as error:
+        hide_enum_value(error)
+        raise
 
 
 @lru_cache
@@ -130,7 +135,8 @@ def _pydantic_decoder(kind: Any) -> Callable[[bytes], Any]:
     from pydantic import TypeAdapter  # noqa: PLC0415 - there if the program has it
 
     adapter: TypeAdapter[Any] = TypeAdapter(kind)
-    return warning_of_aliases(adapter.core_schema, converting_rows(kind, adapter.validate_json), to_json)
+    validate = hiding_input(converting_rows(kind, adapter.validate_json))
+    return warning_of_aliases(adapter.core_schema, validate, to_json)
 
 
 def _from_json(kind: type[Any], value: Any) -> Any:
@@ -152,7 +158,7 @@ def _from_json(kind: type[Any], value: Any) -> Any:
 
 @lru_cache
 def _model_decoder(kind: Any) -> Callable[[bytes], Any]:
-    validate = converting_rows(kind, kind.model_validate_json)
+    validate = hiding_input(converting_rows(kind, kind.model_validate_json))
     return warning_of_aliases(getattr(kind, "__pydantic_core_schema__", None), validate, to_json)
 
 
