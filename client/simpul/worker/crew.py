@@ -20,6 +20,7 @@ from simpul.worker.pipeline.handler_pool import MakePool
 from simpul.worker.registration import RegisteredWorker, warning_of_late_declarations
 from simpul.worker.reporting.health import Health
 from simpul.worker.reporting.heartbeat import Heartbeat, heartbeats_for
+from simpul.worker.reporting.log_guard import guarding_loggers
 from simpul.worker.sender import Sender
 from simpul.worker.stopping.burst import Burst, require_scopes
 from simpul.worker.stopping.stop_options import UNTIL_STOPPED, StopOptions
@@ -112,16 +113,8 @@ async def run_crews(
         raise RuntimeError(
             "No tasks or workers are registered: decorate a function with `sp.task` or `topic.worker` first."
         )
-    start_checks.warn_of_disabled_logger()
-    warn_of_bypassed_decorators()
-    for crew in crews:
-        for worker in crew.workers:
-            start_checks.warn_of_other_clients(worker)
-            if crew.processes is not None:
-                start_checks.log_overridden_concurrency(worker, "--processes", crew.processes)
-            elif crew.concurrency is not None:
-                start_checks.log_overridden_concurrency(worker, "--concurrency", crew.concurrency)
-    with _stopped_by_signal() if stop is None else nullcontext(stop) as stopping:
+    with guarding_loggers(), _stopped_by_signal() if stop is None else nullcontext(stop) as stopping:
+        _check_setup(crews)
         _log.info("waiting for messages of %s", ", ".join(topics))
         # In a task of its own, the clean-up is outside of the caller's cancel scopes.
         running = asyncio.create_task(_run(crews, health or Health(), stopping, options))
@@ -133,6 +126,18 @@ async def run_crews(
                 await asyncio.gather(running, return_exceptions=True)
             raise
         running.result()
+
+
+def _check_setup(crews: Sequence[Crew]) -> None:
+    start_checks.warn_of_disabled_logger()
+    warn_of_bypassed_decorators()
+    for crew in crews:
+        for worker in crew.workers:
+            start_checks.warn_of_other_clients(worker)
+            if crew.processes is not None:
+                start_checks.log_overridden_concurrency(worker, "--processes", crew.processes)
+            elif crew.concurrency is not None:
+                start_checks.log_overridden_concurrency(worker, "--concurrency", crew.concurrency)
 
 
 @contextmanager

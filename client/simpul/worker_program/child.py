@@ -34,6 +34,7 @@ from simpul.worker.execution import (
 )
 from simpul.worker.pipeline.busy_pools import until_pools_are_idle
 from simpul.worker.registration import RegisteredWorker
+from simpul.worker.reporting.log_guard import guarding_loggers
 from simpul.worker.stopping.job_processes import exit_unless_alone_in_group
 from simpul.worker_program import frames
 from simpul.worker_program.event_loop import program_runner
@@ -149,7 +150,7 @@ def _serve(parent: _Parent) -> None:
     parent.extends_time_limits = load.extends_time_limits
     has_tasks, reports = False, load.log_destinations <= log_destinations()
     parent.send(frames.Ready())
-    with program_runner() as loop:
+    with guarding_loggers(), program_runner() as loop:
         while (frame := loop.run(_receive(parent)) if has_tasks else parent.receive()) is not None:
             if isinstance(frame, Work):
                 worker, needs_loop = workers[frame.topic, frame.subscription]

@@ -15,6 +15,7 @@ from simpul.worker.crew import Crew, run_crews
 from simpul.worker.pipeline.handler_pool import MakePool, Tasks, Threads
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.reporting.health import UNAUTHENTICATED_EXIT_S, Health, parse_address
+from simpul.worker.reporting.log_guard import guarding_loggers
 from simpul.worker.stopping.stop_options import StopOptions
 from simpul.worker_program.event_loop import program_runner
 from simpul.worker_program.job_exits import run_despite_job_exits
@@ -91,7 +92,8 @@ def run_program(
     if processes is not None:
         _require_distinct(workers)
     children = None if processes is None else Processes(program, processes, max_jobs, rerun=rerun)
-    with program_runner() as runner:
+    # The child processes and the probes also log before and after `run_crews`.
+    with guarding_loggers(), program_runner() as runner:
         run_despite_job_exits(runner, _run(workers, children, concurrency, address, stop_options))
 
 
