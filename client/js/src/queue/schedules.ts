@@ -18,6 +18,7 @@ export interface ScheduleOptions {
   everyMs?: number;
   /** The IANA time zone of `cron`. Default: UTC. */
   timeZone?: string;
+  /** Intervals are counted from this time. Use a fixed date: `new Date()` postpones the next tick at each restart. */
   startsAt?: Date;
   endsAt?: Date;
   /** Which of the ticks that were missed during an outage are published afterwards. Default: "once". */
