@@ -7,7 +7,7 @@ import { test } from "node:test";
 
 import { Reject } from "simpul";
 
-import { advanceLeases, block, client, mockWorker, shorten, until } from "./helpers.mjs";
+import { advanceLeases, block, client, KEEP, mockWorker, shorten, until } from "./helpers.mjs";
 
 test("a worker warns during next build, and not in a running server", async (t) => {
   t.after(() => delete process.env.NEXT_PHASE);
@@ -91,4 +91,48 @@ test("a short block is not logged, even if a test moves the clock beyond the vis
   const { log, sent } = await mockWorker(t, handle, {}, { timeLimitMs: 60_000 });
   await sent("/queue/ack");
   assert.deepEqual(log.warnings, []);
+});
+
+function failToLog() {
+  throw new Error("the log is down");
+}
+
+/** Returns a function that gives what was written to standard error so far. */
+function captureStderr(t) {
+  const write = t.mock.method(process.stderr, "write", () => true);
+  return () => write.mock.calls.map((call) => call.arguments[0]).join("");
+}
+
+const FAILING_LOGS = {
+  throws: () => ({ info: failToLog, warn: failToLog, error: failToLog }),
+  rejects: () => ({ warn: async () => failToLog() }),
+  "is a patched console that throws": (t) => {
+    for (const level of ["info", "warn", "error"]) t.mock.method(console, level, failToLog);
+    return console;
+  },
+};
+
+for (const [fault, makeLog] of Object.entries(FAILING_LOGS)) {
+  test(`a worker settles all jobs if its log ${fault}`, async (t) => {
+    const stderr = captureStderr(t);
+    const { sp } = client(t, { log: makeLog(t) });
+    const tasks = sp.tasks(`log ${fault} ${process.pid}`, KEEP);
+    await tasks.topic.configure({ max_deliveries: 1 });
+    const jobs = await Promise.all([1, 2, 3, 4].map((number) => tasks.enqueue("requireEven", [number])));
+    tasks.worker({ requireEven: (number) => assert.ok(number % 2 === 0, "the number is odd") });
+    await sp.runWorkers({ burst: true });
+    const states = await Promise.all(jobs.map(async (job) => (await job.status()).state));
+    assert.deepEqual(states, ["dead", "done", "dead", "done"]);
+    assert.match(stderr(), /the number is odd[^]*the log is down/);
+  });
+}
+
+test("an error of the log reaches the caller once the last worker has stopped", async (t) => {
+  const stderr = captureStderr(t);
+  const { sp } = client(t, { log: { warn: failToLog } });
+  const [first, second] = ["first", "second"].map((name) => sp.topic(`${name} ${process.pid}`).worker(() => {}));
+  await first.stop();
+  await second.stop({ unknownOption: 1 });
+  assert.match(stderr(), /unknownOption/);
+  await assert.rejects(sp.close({ unknownOption: 1 }), /the log is down/);
 });

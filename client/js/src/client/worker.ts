@@ -98,6 +98,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
     this.unregisterTasks = functions && registerTasks({ cluster, topic: source.topic, functions }, log);
     startChecks.warnIfBuilding(source);
     monitorCrashes();
+    const endLogGuard = log.guard();
     workers.add(this);
     context.dispatchers.add(this.dispatcher);
     relays.onWorkerStarted(this, source);
@@ -107,6 +108,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
       finished.abort();
       await relays.onWorkerStopped(this);
       workers.delete(this); // only now, so that `close` waits for the relays
+      endLogGuard();
     });
     if (options.visibilityMs === undefined) void startChecks.compareVisibility(source, finished.signal);
     if (bulk) void startChecks.compareBulkSize(source, bulk.max, finished.signal);

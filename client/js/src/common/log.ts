@@ -1,5 +1,9 @@
 /** Where the client reports problems that have no caller to throw to. */
 
+import { Console } from "node:console";
+
+import { traceLines as traceLinesOf } from "./error-text";
+
 /** `console`, pino and winston all fit. */
 export interface Log {
   warn(message: string): void;
@@ -29,17 +33,27 @@ export class Logger {
   readonly #log: Log;
   /** The cases that were reported, by kind of mistake. */
   readonly #reported = new Map<string, Set<string>>();
+  #guardCount = 0;
 
   constructor(log: Log) {
     this.#log = log;
   }
 
+  /**
+   * Writes errors of the program's log to standard error instead of throwing them, because they would end a worker's
+   * loops. Returns the function that ends this guard.
+   */
+  guard(): () => void {
+    this.#guardCount++;
+    return () => void this.#guardCount--;
+  }
+
   info(message: string): void {
-    this.#log.info?.(printable(message));
+    this.#write("info", printable(message));
   }
 
   warn(message: string, traceLines: string[] = []): void {
-    this.#log.warn(entry(message, traceLines));
+    this.#write("warn", entry(message, traceLines));
   }
 
   /** For a mistake that the program would repeat with every call. */
@@ -60,9 +74,25 @@ export class Logger {
   }
 
   error(message: string, traceLines: string[] = []): void {
-    if (this.#log.error) this.#log.error(entry(message, traceLines));
+    if (this.#log.error) this.#write("error", entry(message, traceLines));
     else this.warn(message, traceLines);
   }
+
+  #write(level: keyof Log, line: string): void {
+    if (this.#guardCount === 0) return this.#log[level]?.(line);
+    try {
+      const returned: unknown = this.#log[level]?.(line);
+      if (returned instanceof Promise) returned.catch((error) => reportFailure(line, error));
+    } catch (error) {
+      reportFailure(line, error);
+    }
+  }
+}
+
+/** Uses a console of its own, because the program may have redirected the global one to the log that has failed. */
+function reportFailure(line: string, error: unknown): void {
+  const failure = entry("The `log` option failed for that entry, and the worker continues:", traceLinesOf(error));
+  new Console(process.stderr).error(`simpul: ${line}\nsimpul: ${failure}`);
 }
 
 function entry(message: string, [summary, ...frames]: string[]): string {
