@@ -4,6 +4,7 @@ import type { Schemas } from "../common/api";
 import { waitAtMost } from "../common/clock";
 import { SimpulError } from "../common/errors";
 import { toJson } from "../common/json";
+import { warnOfEventName } from "../common/mistaken-arguments";
 import type { WorkerRequests } from "../queue/worker-requests";
 import { Run, type RunSettings, type Suspension } from "../steps/run";
 import { Steps } from "../steps/steps";
@@ -63,7 +64,10 @@ export class Delivery {
         return getSignal();
       },
       progress: (value) => this.setProgress(value),
-      emit: (value: unknown) => this.emit(value),
+      emit: (value: unknown, ...extra: unknown[]) => {
+        this.emit(value);
+        warnOfEventName(this.requests.log, value, extra);
+      },
       step: (name, run) => this.run!.watch(this.steps.step(name, run)),
       sleep: (name, ms) => this.run!.watch(this.steps.sleep(name, ms)),
       waitFor: (name, options) => this.run!.watch(this.steps.waitFor(name, options)),
