@@ -1,15 +1,21 @@
-"""The program of the page on agents, with real SDKs, worker processes and a browser. The tests move the node's time."""
+"""The program of the page on agents, with real SDKs, worker processes and a browser behind nginx.
+
+The tests move the node's time.
+"""
 
 import json
+import socket
+import time
 from collections.abc import Iterator
 from contextlib import closing
+from email.utils import formatdate
 from functools import partial
 from typing import Any
 from uuid import uuid4
 
 import httpx2
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Browser, Page, Route, expect
 from simpul import Job, JobFailed
 from simpul.testing import SimpulFixture
 from simpul.testing.server import server
@@ -17,8 +23,9 @@ from simpul.testing.server import server
 from tests.docs.agents.project import PAST_VISIBILITY_S, WEB, WORKER, Model, OpenResponse, Project
 from tests.harness.clients.browser import TIMEOUT_MS, chromium
 from tests.harness.network.chat_completions import bad_request, completion, rate_limited, stream, tool_call
-from tests.harness.network.scripted_server import SILENCE, Script
-from tests.harness.support import DEADLINE_S, wait_until
+from tests.harness.network.nginx import running_nginx
+from tests.harness.network.scripted_server import SILENCE, Script, json_response
+from tests.harness.support import DEADLINE_S, free_port, wait_until
 
 pytestmark = pytest.mark.slow
 PROMPT = "Be brief."
@@ -64,6 +71,20 @@ def project(
 
 
 @pytest.fixture(scope="module")
+def site(tmp_path_factory: pytest.TempPathFactory, project: Project) -> Iterator[str]:
+    """The URL of an nginx with default settings in front of the web server."""
+
+    def is_listening() -> bool:
+        with socket.create_connection(("127.0.0.1", port)):
+            return True
+
+    port = free_port()
+    conf = f"server {{ listen 127.0.0.1:{port}; location / {{ proxy_pass {project.url}; }} }}"
+    with running_nginx(tmp_path_factory.mktemp("nginx"), conf, is_listening):
+        yield f"http://127.0.0.1:{port}"
+
+
+@pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
     with chromium() as running:
         yield running
@@ -80,16 +101,16 @@ def reset(project: Project, model: Model, sp: SimpulFixture) -> None:
 
 
 @pytest.fixture
-def page(browser: Browser, project: Project) -> Iterator[Page]:
+def page(browser: Browser, site: str) -> Iterator[Page]:
     """Ada's tab. An uncaught error fails the test."""
     errors: list[str] = []
     with browser.new_context() as context:
         context.set_default_timeout(TIMEOUT_MS)
-        context.add_cookies([{"name": "user", "value": "ada", "url": project.url}])
+        context.add_cookies([{"name": "user", "value": "ada", "url": site}])
         context.add_init_script(RECORD_SOURCES)
         page = context.new_page()
         page.on("pageerror", lambda error: errors.append(str(error)))
-        page.goto(project.url)
+        page.goto(site)
         yield page
     assert errors == []
 
@@ -136,7 +157,8 @@ def used_quota(sp: SimpulFixture) -> int:
 def expect_end(page: Page, state: str, answer: str = "") -> None:
     expect(page.locator("#state")).to_have_text(state)
     expect(page.locator("#answer")).to_have_text(answer)
-    assert page.evaluate("sources.every((source) => source.readyState === EventSource.CLOSED)")
+    page.wait_for_function("sources.every((source) => source.readyState === EventSource.CLOSED)")
+    expect(page.locator("#answer")).to_have_text(answer)
 
 
 def test_each_tool_call_needs_its_own_approval_and_replays_repeat_nothing(
@@ -189,7 +211,6 @@ def test_text_is_exact_after_a_reload_and_after_kills_of_worker_and_web_server(
     sp.advance(PAST_VISIBILITY_S)
     project.serve()
     expect(answer).to_have_text("Checking. Second")
-    assert page.evaluate("sources.length") == 1
     repeated.finish()
 
     expect_end(page, "done", "Second")
@@ -202,23 +223,82 @@ def test_text_continues_after_a_502_and_a_gap_and_the_result_is_complete(
 ) -> None:
     response, oversized = OpenResponse("before"), "x" * 17_000
     model.responses.append(response)
-    page.route("**/events", lambda route: route.fulfill(status=502), times=1)
+    page.route("**/events*", lambda route: route.fulfill(status=502), times=1)
     ask_in_browser(page, sp)
     expect(page.locator("#answer")).to_have_text("before")
     response.send(oversized)
+    expect(page.locator("#answer")).to_have_text("[…]")
     response.send("after")
-    expect(page.locator("#answer")).to_have_text("after")
+    expect(page.locator("#answer")).to_have_text("[…] after")
     response.finish()
     expect_end(page, "done", f"before{oversized}after")
 
 
-def test_cancel_button_closes_the_request_to_the_model(page: Page, sp: SimpulFixture, model: Model) -> None:
+def test_retry_of_a_step_removes_the_mark_of_its_gap(page: Page, sp: SimpulFixture, model: Model) -> None:
+    retried = OpenResponse("whole")
+    model.responses += [partial(stream, tokens=["x" * 17_000, "part"], finish_reason=None), retried]
+    ask_in_browser(page, sp)
+    expect(page.locator("#answer")).to_have_text("whole")
+    retried.finish()
+    expect_end(page, "done", "whole")
+
+
+def test_text_stays_if_the_result_was_dropped(page: Page, sp: SimpulFixture, model: Model) -> None:
+    def drop_result(route: Route) -> None:
+        status = route.fetch().json()
+        route.fulfill(json=status | {"result": None})
+
+    model.responses.append(reply("Paid ", "answer"))
+    page.route("**/chats/*", lambda route: drop_result(route) if route.request.method == "GET" else route.fallback())
+    ask_in_browser(page, sp)
+    expect_end(page, "done", "Paid answer")
+
+
+def test_text_of_earlier_turns_stays_if_the_job_fails(page: Page, sp: SimpulFixture, model: Model) -> None:
+    model.responses += [partial(stream, tokens=["Checking."], tool_calls=[tool_call("Charge", {})]), bad_request("no")]
+    ask_in_browser(page, sp)
+    expect_end(page, "dead", "Checking.")
+
+
+def test_approve_works_while_seven_tabs_await_approval(
+    page: Page, sp: SimpulFixture, model: Model, project: Project
+) -> None:
+    model.responses += [reply("Checking.", refunds=(7,)), reply("Done.")]
+    ask_in_browser(page, sp)
+    for _ in range(6):
+        tab = page.context.new_page()
+        tab.goto(page.url)
+        expect(tab.locator("#answer")).to_have_text("Checking.")
+    page.get_by_text("Approve").click()
+    expect_end(page, "done", "Done.")
+    assert len(project.refunds()) == 1
+
+
+def test_text_continues_after_a_silent_model_has_freed_the_connection(
+    page: Page, sp: SimpulFixture, model: Model
+) -> None:
+    response = OpenResponse("Let me think.")
+    model.responses.append(response)
+    ask_in_browser(page, sp)
+    expect(page.locator("#answer")).to_have_text("Let me think.")
+    page.wait_for_function("sources[0].readyState === EventSource.CLOSED")
+    response.send(" Yes.")
+    expect(page.locator("#answer")).to_have_text("Let me think. Yes.")
+    response.finish()
+    expect_end(page, "done", "Let me think. Yes.")
+
+
+def test_cancel_button_keeps_the_text_and_closes_the_request_to_the_model(
+    page: Page, sp: SimpulFixture, model: Model
+) -> None:
     response = OpenResponse("Once upon")
     model.responses.append(response)
     ask_in_browser(page, sp)
     expect(page.locator("#answer")).to_have_text("Once upon")
     page.get_by_role("button", name="Cancel").click()
-    expect_end(page, "cancelled")
+    expect_end(page, "cancelled", "Once upon")
+    page.reload()
+    expect_end(page, "cancelled", "Once upon")
     (request,) = model.requests
     request.connection.settimeout(DEADLINE_S)
     assert request.connection.recv(1) == b""
@@ -288,8 +368,29 @@ def test_approval_times_out_after_a_day(ada: httpx2.Client, sp: SimpulFixture, m
     assert (model.tool_results, project.refunds()) == (["not approved in time"], [])
 
 
-def test_429_suspends_the_job_for_retry_after(ada: httpx2.Client, sp: SimpulFixture, model: Model) -> None:
-    model.responses += [rate_limited(1200), reply("Hello.")]
+def test_text_that_reaches_the_token_limit_is_the_result(ada: httpx2.Client, sp: SimpulFixture, model: Model) -> None:
+    model.responses.append(partial(stream, tokens=["Once ", "upon"], finish_reason="length"))
+    _, job = ask_over_http(ada, sp)
+    assert (job.result(DEADLINE_S), len(model.requests)) == ("Once upon", 1)
+
+
+@pytest.mark.parametrize(
+    ("status", "headers"),
+    [
+        (429, "Retry-After: 1200"),
+        (429, "Retry-After: 1200.0"),
+        (429, "Retry-After: {date}"),
+        (429, "retry-after-ms: 1200000; Retry-After: 1"),
+        (429, "retry-after-ms: soon; Retry-After: 1200"),
+        (503, "Retry-After: 1200"),
+        (408, "retry-after-ms: 1200000"),
+    ],
+)
+def test_refusal_suspends_the_job_for_retry_after(
+    ada: httpx2.Client, sp: SimpulFixture, model: Model, status: int, headers: str
+) -> None:
+    lines = headers.format(date=formatdate(time.time() + 1200, usegmt=True)).split("; ")
+    model.responses += [json_response({"error": {"message": "Busy"}}, *lines, status=status), reply("Hello.")]
     _, job = ask_over_http(ada, sp)
     wait_until_delayed(job)
     sp.advance(600)
@@ -315,7 +416,8 @@ def test_exhausted_quota_delays_the_job_without_using_an_attempt(
 @pytest.mark.parametrize(
     "failure",
     [
-        pytest.param(rate_limited("Thu, 01 Jan 2026 00:00:00 GMT"), id="429 with a date"),
+        pytest.param(rate_limited("Thu, 01 Jan 2026 00:00:00 GMT"), id="429 with a past date"),
+        pytest.param(rate_limited("nan"), id="429 with an invalid delay"),
         pytest.param(partial(stream, tokens=["Hel"], finish_reason=None), id="truncated stream"),
         pytest.param(partial(stream, tool_calls=[tool_call("Refund", {"order": 7, "cents": -1})]), id="bad arguments"),
     ],
@@ -333,7 +435,10 @@ def test_transient_failure_is_retried_by_the_step_and_not_by_the_sdk(
     "failure",
     [
         pytest.param(bad_request("the context is too long"), id="400"),
-        pytest.param(partial(stream, tokens=["Hel"], finish_reason="length"), id="token limit"),
+        pytest.param(partial(stream, finish_reason="length"), id="token limit without text"),
+        pytest.param(
+            partial(reply("Checking.", refunds=(7,)), finish_reason="length"), id="token limit in a tool call"
+        ),
         pytest.param(partial(stream, tokens=["Hel"], finish_reason="content_filter"), id="content filter"),
     ],
 )

@@ -59,7 +59,7 @@ def stream(
 ) -> bytes:
     """The response to `stream=True`. It sends each token at once, so a generator can pause between tokens.
 
-    `finish_reason` applies to a response without tool calls. With `repeats_role`, every chunk has the role.
+    With tool calls, the `finish_reason` "stop" becomes "tool_calls". With `repeats_role`, every chunk has the role.
     """
 
     def send_delta(delta: dict[str, Any], finish_reason: str | None = None) -> None:
@@ -79,7 +79,7 @@ def stream(
         send_delta({"content": token})
     if calls:
         send_delta({"tool_calls": calls})
-    send_delta({}, "tool_calls" if calls else finish_reason)
+    send_delta({}, "tool_calls" if calls and finish_reason == "stop" else finish_reason)
     return _event("[DONE]") + _http_chunk(b"")
 
 

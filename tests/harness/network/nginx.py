@@ -5,7 +5,7 @@ import json
 import shutil
 import ssl
 import subprocess
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -59,9 +59,6 @@ class Proxy(NamedTuple):
 @contextmanager
 def nginx_before(node: NodeProcess, folder: Path, ports: Sequence[int], conf: str = CONF) -> Iterator[Proxy]:
     """`ports` are those of the three upstreams. The first request goes to the first."""
-    nginx = shutil.which("nginx") or shutil.which("/usr/sbin/nginx")
-    if nginx is None:
-        pytest.skip("no nginx on this machine (Debian: nginx-light)")
     port = free_port()
     key, crt = self_signed_certificate(folder)
     (folder / "users").write_text("alice:{PLAIN}secret\n")
@@ -71,6 +68,17 @@ def nginx_before(node: NodeProcess, folder: Path, ports: Sequence[int], conf: st
     assert "10.0.0." not in conf
     for shown, real in {"simpul.crt": crt, "simpul.key": key, "simpul.users": folder / "users"}.items():
         conf = conf.replace(f"/etc/nginx/{shown}", str(real))
+    made = Proxy(port, node, crt)
+    with running_nginx(folder, conf, lambda: made.ask("GET", "/").status == 404):
+        yield made
+
+
+@contextmanager
+def running_nginx(folder: Path, conf: str, is_ready: Callable[[], bool]) -> Iterator[None]:
+    """`conf` is the content of the block `http`. `is_ready` may raise OSError until nginx listens."""
+    nginx = shutil.which("nginx") or shutil.which("/usr/sbin/nginx")
+    if nginx is None:
+        pytest.skip("no nginx on this machine (Debian: nginx-light)")
     kinds = ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
     own = "".join(f"{kind}_temp_path {folder}/{kind};\n" for kind in kinds)
     (folder / "nginx.conf").write_text(
@@ -78,18 +86,17 @@ def nginx_before(node: NodeProcess, folder: Path, ports: Sequence[int], conf: st
         f"events {{}}\nhttp {{\naccess_log off;\n{own}{conf}}}\n"
     )
     running = subprocess.Popen([nginx, "-p", str(folder), "-c", str(folder / "nginx.conf")])
-    made = Proxy(port, node, crt)
 
     def responds() -> bool:
         assert running.poll() is None, (folder / "error.log").read_text()
         try:
-            return made.ask("GET", "/").status == 404
+            return is_ready()
         except OSError:
             return False
 
     try:
         wait_until(responds, "nginx")
-        yield made
+        yield
     finally:
         running.terminate()
         running.wait()
