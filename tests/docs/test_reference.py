@@ -129,6 +129,11 @@ OTHER_WORDS = {
     "priority_steps",  # of Kombu
     "cached_db",  # of Django
     "to_dict",  # of the models of SDKs
+    "exclude_unset",  # of Pydantic
+    "hide_input_in_errors",  # of Pydantic
+    "kill_timeout",  # of PM2
+    "config_file",  # a field of INFO
+    "remove_keys",  # defined in an example of shared-redis.md
     "wait_queue",  # a group of keys in lua/keys.toml
     "ignore_maxmemory",  # a function of lua/lib/memory.lua
     "stop_grace_period",  # of Compose
