@@ -36,7 +36,10 @@ NODES_MAX = 40
     show_default=True,
     help="Metrics port of n1. 0 means none.",
 )
-@data_option("Data folder. Delete it to start from scratch.")
+@data_option(
+    "Data folder. Delete it to start from scratch. With --redis-url, also remove Simpul's keys from that Redis: "
+    "docs/operate/shared-redis.md#remove-simpul."
+)
 @click.option(
     "--redis-url",
     callback=checked_redis_url,

@@ -212,7 +212,8 @@ class Storage:
                 raise StorageRefused(
                     f"{self.path} was made with {setting} {stored}, but now it is {now}: votes and entries of one "
                     f"member must not be used as another's. Set it back, or give the node an empty SIMPUL_DATA folder "
-                    f"together with all other nodes (that founds a new cluster)"
+                    f"together with all other nodes (that founds a new cluster). A new cluster has no API keys, and "
+                    f"must adopt the data in Redis, so first read docs/operate/nodes.md#a-lost-majority"
                 )
         # A node that joined has no founders, and a node that is already a member may still have the setting to join.
         # Founders may have moved since, but none are added.
