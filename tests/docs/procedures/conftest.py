@@ -28,6 +28,7 @@ def backup(tmp_path_factory: pytest.TempPathFactory) -> Path:
 def redis_files(tmp_path_factory: pytest.TempPathFactory) -> Path:
     with redis_server(tmp_path_factory.mktemp("redis"), FLAVOUR, "--appendonly", "yes") as server:
         server.kept_client().set("later", 1)
+    (server.folder / "redis.conf").write_text("appendonly yes\n")
     return server.folder
 
 

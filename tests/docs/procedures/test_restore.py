@@ -187,3 +187,14 @@ def test_hosts_refuse_a_format_that_the_server_cannot_load(terminal: Terminal, r
     folder, *_ = prepare_hosts(terminal, redis_files)
     assert "Can't handle RDB format" in terminal.fail(block("backup.md", "for host in")).output
     assert contents(folder) == contents(redis_files)
+
+
+@pytest.mark.parametrize("settings", ["appendonly no", "# appendonly yes", "appendonly yes\nAPPENDONLY no"])
+def test_hosts_refuse_a_restore_that_redis_would_ignore_without_appendonly(
+    terminal: Terminal, redis_files: Path, settings: str
+) -> None:
+    folder, *_ = prepare_hosts(terminal, redis_files)
+    (folder / "redis.conf").write_text(f"{settings}\n")
+    before = contents(folder)
+    assert "lacks appendonly yes" in terminal.fail(block("backup.md", "for host in")).output
+    assert contents(folder) == before
