@@ -131,7 +131,7 @@ class Evictor:
             log.warning(
                 "Redis at %s has no room for evictable values, so their writes are skipped (%d since this node "
                 "started). If this continues, consume messages, purge dead letters or finished jobs, or raise "
-                "maxmemory. A purged job that still has its row in an outbox runs again",
+                "maxmemory on every server. A purged job that still has its row in an outbox runs again",
                 self._primaries.table[partition.number].address,
                 self.skipped_writes,
             )

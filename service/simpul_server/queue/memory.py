@@ -116,8 +116,8 @@ class QueueMemory:
             self._drops_logged_at = now
             log.warning(
                 "Redis is nearly full, so results, tracebacks, progress and journals of finished jobs are dropped (%d "
-                "since this node started). Consume messages, purge dead letters or finished jobs, or raise maxmemory. "
-                "A purged job that still has its row in an outbox runs again",
+                "since this node started). Consume messages, purge dead letters or finished jobs, or raise maxmemory "
+                "on every server. A purged job that still has its row in an outbox runs again",
                 self._drops,
             )
 
