@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import threading
 from collections.abc import Callable
-from contextlib import suppress
 from contextvars import copy_context
 from typing import NamedTuple
 
@@ -14,9 +13,8 @@ import msgspec
 from simpul.api_types import EmitRequest, Emitted, EmittedItem
 from simpul.common.clock import steady_s
 from simpul.common.process import start_thread
-from simpul.error import JobCancelled, TimeLimitExceeded
 from simpul.errors import AlreadyAcked, MessageNotKept, NotFound, ReceiptExpired, ReceiptSuperseded, SubscriptionUnknown
-from simpul.queue.message import Attempt, WorkerStopped
+from simpul.queue.message import Attempt
 from simpul.queue.settling import delivery_of
 from simpul.steps.effects import Wait, Waiters
 from simpul.steps.streams.buffer import StreamBuffer
@@ -113,7 +111,7 @@ class StreamSender:
         while not is_settled():
             waited_s = steady_s() - began_at
             if waited_s >= timeout_s or self._attempt.poll_interruption() or self._attempt.is_past_stop_timeout:
-                self._warn(_FLUSH_TIMED_OUT, waited_s)
+                self._attempt.warn_once(_FLUSH_TIMED_OUT, waited_s)
                 return
             yield Wait(self._waiters, is_settled, min(_INTERRUPTION_POLL_S, timeout_s - waited_s))
 
@@ -134,7 +132,7 @@ class StreamSender:
             else:
                 self._loop.call_soon_threadsafe(self._create_task, sending)
         except RuntimeError as error:  # no further thread can start, or the loop is closed
-            self._warn("has a gap in its stream: %s", error)
+            self._attempt.warn_once("has a gap in its stream: %s", error)
             self._give_up()
 
     def _create_task(self, sending: Flow[None]) -> None:
@@ -145,7 +143,7 @@ class StreamSender:
     def _send_all(self, on_stale_steps: _OnStaleSteps) -> Flow[None]:
         while (batch := self._take_batch()) is not None:
             if batch.follows_overflow:
-                self._warn(_OVERFLOWED)
+                self._attempt.warn_once(_OVERFLOWED)
             reply = yield from self._send(batch.request)
             if reply is not None and reply.stale_steps:
                 on_stale_steps(reply.stale_steps)
@@ -182,27 +180,22 @@ class StreamSender:
             return None
         self._owes_gap = reply.reason == "script_absent"
         if reply.reason == "script_absent":
-            self._warn(_NEEDS_UPGRADE)
+            self._attempt.warn_once(_NEEDS_UPGRADE)
         elif reply.dropped:
-            self._warn("has a gap in its stream, because Redis is nearly full.")
+            self._attempt.warn_once("has a gap in its stream, because Redis is nearly full.")
         return reply
 
     def _on_error(self, error: Exception) -> None:
         self._owes_gap = True
         if isinstance(error, MessageNotKept):
-            self._warn("emits values that are dropped. A stream needs `keep` on the task or the topic.")
+            self._attempt.warn_once("emits values that are dropped. A stream needs `keep` on the task or the topic.")
             self._give_up()
         elif isinstance(error, _DELIVERY_ENDED) or self._is_closed:
             self._give_up()
         elif isinstance(error, NotFound):
-            self._warn(_NEEDS_UPGRADE)
+            self._attempt.warn_once(_NEEDS_UPGRADE)
         else:
-            self._warn("has a gap in its stream: %s", error)
-
-    def _warn(self, text: str, *values: object) -> None:
-        """A log handler that emits raises the job's interruption, which must not keep a step from being stored."""
-        with suppress(JobCancelled, TimeLimitExceeded, WorkerStopped):
-            self._attempt.warn_once(text, *values)
+            self._attempt.warn_once("has a gap in its stream: %s", error)
 
     def _give_up(self) -> None:
         with self._lock:

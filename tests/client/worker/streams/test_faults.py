@@ -68,9 +68,7 @@ def emitting_log_handler(monkeypatch: pytest.MonkeyPatch) -> None:
             with suppress(Exception):
                 current_job().emit(record.getMessage())
 
-    handler = Handler()
-    handler.addFilter(lambda record: "stream" in record.getMessage())
-    monkeypatch.setattr(logging.getLogger("simpul"), "handlers", [handler])
+    monkeypatch.setattr(logging.getLogger("simpul"), "handlers", [Handler()])
 
 
 async def say(*values: Any) -> None:
