@@ -10,6 +10,7 @@ runner sends numbers: the command's process group before each attempt to execute
 
 from __future__ import annotations
 
+import gc
 import json
 import os
 import select
@@ -47,6 +48,9 @@ def run(sp: Simpul, command: tuple[str, ...], options: LockOptions) -> int:
     if os.getpid() == 1:  # the first process of a container gets only the signals that it handles
         signal.signal(signal.SIGTERM, lambda number, _: os._exit(128 + number))
     connection, keeper_connection = socket.socketpair()
+    # At exit, Python would search all loaded modules for garbage, which takes a fifth of a short run's CPU time.
+    # Commands that load the user's code must not do this, because frozen objects may never be finalized.
+    gc.freeze()
     keeper = os.fork()
     if keeper == 0:
         connection.close()
