@@ -52,7 +52,7 @@ def test_a_host_whose_lookup_hangs_does_not_keep_others_from_being_reached(
             server_answers.set()
 
     monkeypatch.setattr(socket, "getaddrinfo", of_name_server)
-    monkeypatch.setattr(network, "ASK_S", 0.001)
+    monkeypatch.setattr(network, "DISCOVERY_TIMEOUT_S", 0.001)
     asyncio.run(scenario())
 
 

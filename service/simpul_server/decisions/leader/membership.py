@@ -178,7 +178,9 @@ class Membership:
     async def _may_move(self, node: NodeId, to: str) -> bool:
         """Whether a member no longer responds, or responds at `to`. Polls, because a member that was just stopped still
         has a recent last contact."""
-        for _ in range(3 * SILENT_HEARTBEATS):
+        loop = asyncio.get_running_loop()
+        ends_at = loop.time() + 3 * SILENT_HEARTBEATS * self._runner.heartbeat_s
+        while loop.time() < ends_at:
             is_silent = self._runner.silent_s(node) > SILENT_HEARTBEATS * self._runner.heartbeat_s
             if is_silent or await self._is_at(node, to):
                 return True

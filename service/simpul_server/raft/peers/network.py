@@ -18,6 +18,7 @@ import msgspec
 from simpul_server.raft.members import Members, url_in
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.peers.channel import Hello
+from simpul_server.runtime import background
 from simpul_server.runtime.host_lookup import connect_to_any, look_up
 from simpul_server.settings.config import Address, peer_port_of
 from simpul_server.tls.certificates import Certificates
@@ -25,7 +26,10 @@ from simpul_server.tls.certificates import Certificates
 log = logging.getLogger("simpul.raft")
 
 ASK_S = 0.2
-"""How many seconds a node may take to name its address. After that, the last known address is used."""
+"""How many seconds a connection waits for a node to name its address. After that, it uses the last known address."""
+DISCOVERY_TIMEOUT_S = 2.0
+"""How many seconds the request for the address may take. With TLS it needs three round trips, so the response of a
+distant node arrives after ASK_S, and serves the next connection."""
 ASK_EVERY_S = 0.25
 STATE_BYTES_MAX = 1 << 20
 
@@ -88,6 +92,8 @@ class Network:
         """Returns the leader that this node follows."""
         self.on_contact: Callable[[], None] = lambda: None
         """Called when another member has found this node."""
+        self.last_connect_s = 0.0
+        """How long it took to open the latest connection to another node, with its handshakes."""
         self._cluster = cluster
         self._me = me
         self._members = Members()
@@ -120,25 +126,43 @@ class Network:
                 now = asyncio.get_running_loop().time()
                 if now - place.asked_at >= ASK_EVERY_S:
                     place.asked_at = now
-                    info = await self._find(place.url)
-                    if info is not None:
-                        place.address, place.own_url = info
+                    discovery = background.finite(self._discover(place), f"discovering {place.url}")
+                    await asyncio.wait([discovery], timeout=ASK_S)
         return place.address
 
-    async def _find(self, url: str) -> _PeerInfo | None:
-        """What the member at `url` says about itself; None if it does not respond."""
+    async def _discover(self, place: _Place) -> None:
+        """Updates a member's address from what it reports at its URL, or else at a URL to which it may have moved.
+
+        Each response counts when it arrives, so that a silent URL does not delay the others.
+        """
+        has_responded_at_own_url = False
+
+        async def ask(url: str) -> None:
+            nonlocal has_responded_at_own_url
+            info = await self._ask(url)
+            if info is None or place.is_certain or has_responded_at_own_url:
+                return
+            has_responded_at_own_url = url == place.url
+            # A node that has moved still lists itself at its earlier URL, until the log names another.
+            if has_responded_at_own_url or info.own_url == place.url:
+                place.address, place.own_url = info
+
         known = {self._members.url_of(member) for member in self._members.names}
         unknown = [other for other in self._urls[1:] if other not in known]
-        there, *elsewhere = await asyncio.gather(*map(self._ask, (url, *unknown)))
-        # A node that has moved still lists itself at its earlier URL, until the log names another.
-        return there or next((info for info in elsewhere if info and info.own_url == url), None)
+        await asyncio.gather(*map(ask, (place.url, *unknown)))
 
     async def _ask(self, url: str) -> _PeerInfo | None:
         return await _ask(url, self.tls)
 
     async def is_at(self, node: NodeId, url: str) -> bool:
         """Whether the node at `url` is the one that this node reaches as `node`."""
-        there, here = await asyncio.gather(self._ask(url), self._ask(self._members.url_of(node)))
+        at_known_url = asyncio.create_task(self._ask(self._members.url_of(node)))
+        try:
+            there = await self._ask(url)
+            await asyncio.wait([at_known_url], timeout=ASK_S)  # after a move, that URL is often silent
+            here = at_known_url.result() if at_known_url.done() else None
+        finally:
+            at_known_url.cancel()
         known = here.address if here else await self.address_of(node)
         return there is not None and there.address == known
 
@@ -157,11 +181,11 @@ async def _ask(url: str, own: Certificates | None) -> _PeerInfo | None:
     """Asks a node at which address it listens; None if it does not say."""
     parts = urlsplit(url)
     trusted = (own.nodes_ca, own.load_count) if own else ("", 0)
-    tls = await asyncio.to_thread(_tls, *trusted) if parts.scheme == "https" else None
     # With HTTP/1.0, the response ends with the connection, and no proxy divides it into chunks.
     head = f"GET {parts.path}/raft/state HTTP/1.0\r\nhost: {parts.netloc}\r\n\r\n"
     try:
-        async with asyncio.timeout(ASK_S):
+        tls = await asyncio.to_thread(_tls, *trusted) if parts.scheme == "https" else None
+        async with asyncio.timeout(DISCOVERY_TIMEOUT_S):
             port = parts.port or (443 if tls else 80)
             host = parts.hostname or ""
             connect = partial(asyncio.open_connection, ssl=tls, server_hostname=host if tls else None)

@@ -10,3 +10,4 @@ from tests.harness.support import DEADLINE_S
 def _only_a_hang_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(listener, "PROVE_S", DEADLINE_S)
     monkeypatch.setattr(network, "ASK_S", DEADLINE_S)
+    monkeypatch.setattr(network, "DISCOVERY_TIMEOUT_S", DEADLINE_S)
