@@ -179,7 +179,9 @@ class Fence:
                             explained = refusal.detail
                         await background.first_of((fence_changed.wait(),), REPORT_RETRY_S)
         except TimeoutError:
-            raise self._admission_error(link, response) from None
+            # With a distant leader, the decision often arrives while the report or the check is still in flight.
+            if not await self._accepts(link, incarnation):
+                raise self._admission_error(link, response) from None
 
     async def _load_for_admission(self, link: Link, incarnation: Incarnation) -> SimpulError | None:
         """Returns the error of the active set. A set has megabytes, and calls wait for the admission during a failover
@@ -252,10 +254,16 @@ class Fence:
         if refusal := self._refusal_at(link, response):
             return refusal
         accepted = ", ".join(primary.run_id[:8] for primary in self._machine.state.primaries) or "none yet"
-        reason = "there is no leader to accept it" if response is None else response.trouble
-        return StoreUnblessed(
-            address=link.address, incarnation=accepted, reason=reason or "the leader reaches a different Redis"
-        )
+        return StoreUnblessed(address=link.address, incarnation=accepted, reason=self._why_unaccepted(response))
+
+    def _why_unaccepted(self, response: Answer | None) -> str:
+        if response is None:
+            return "there is no leader to accept it"
+        if response.trouble:
+            return response.trouble
+        if not self._machine.state.primaries:
+            return "the leader has not accepted a Redis yet"
+        return "the leader reaches a different Redis"
 
     # Following the log
 

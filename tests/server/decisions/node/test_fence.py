@@ -147,6 +147,22 @@ class TestAdmission:
         assert why in await fenced_node.admit()
         assert asyncio.get_running_loop().time() - began_s == pytest.approx(BLESSING_S)
 
+    async def test_slow_first_start_is_not_blamed_on_a_different_redis(self, fenced_node: Node) -> None:
+        fenced_node.connect()
+        fenced_node.answer = Answer(0, 0, "", "")
+        assert "the leader has not accepted a Redis yet" in await fenced_node.admit()
+
+    async def test_redis_that_is_accepted_during_a_slow_report_is_admitted(
+        self, fenced_node: Node, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        async def report_slowly() -> None:
+            fenced_node.log.decide(raised(1, ACCEPTED))
+            await asyncio.sleep(2 * BLESSING_S)
+
+        fenced_node.connect()
+        monkeypatch.setattr(fenced_node.fence._reporting, "report_trouble", report_slowly)
+        assert await fenced_node.admit() == "ok"
+
     async def test_requests_during_admission_get_the_reason_why_redis_refuses_the_fence(
         self, fenced_node: Node
     ) -> None:
