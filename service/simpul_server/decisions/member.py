@@ -175,7 +175,9 @@ class Member:
         """Transfer leadership, if this node has it, and stop participating, so that the others need not wait for an
         election timeout."""
         if self.runner.leads() and len(self.members.voters) > 1:
-            handed = await self.runner.hand_over(HAND_OVER_S)
+            # This node may have to connect to its successor, and the successor to the voters.
+            connecting_s = min(2 * self.network.last_connect_s, self.config.election_ms / 1000)
+            handed = await self.runner.hand_over(HAND_OVER_S + connecting_s)
             log.info("leadership %s before stopping", "handed over" if handed else "could not be handed over")
         self.runner.stop()
 

@@ -20,6 +20,7 @@ from simpul_server.runtime import background
 PATH = "/raft/ended-leases"
 NOTIFY_EVERY_S = 1.0
 DEADLINE_S = 0.5
+"""The timeout for each stage of connecting, and for a request."""
 BATCH_MAX = 1_000
 PENDING_MAX = 10_000
 """Maximum number of ended leases to report to each node. Beyond it, the oldest are dropped, and that node waits for
@@ -78,7 +79,7 @@ class EndedLeases(background.Daemon, work="reporting ended leases"):
 
     def _connection(self, node: NodeId) -> Connection:
         if node not in self._connections:
-            self._connections[node] = Connection(self._network, node, RESPONSE_BYTES_MAX)
+            self._connections[node] = Connection(self._network, node, RESPONSE_BYTES_MAX, connect_s=DEADLINE_S)
         return self._connections[node]
 
     def _forget_former_members(self) -> None:

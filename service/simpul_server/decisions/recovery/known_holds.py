@@ -15,7 +15,7 @@ from simpul_server.runtime.clock import steady_s
 
 PATH = "/raft/known-holds"
 DEADLINE_S = 0.5
-"""How many seconds the leader waits for each page."""
+"""How many seconds the leader waits for each stage of connecting, and for each page."""
 PAGE_HOLDS = 2_000
 PAGE_BYTES_MAX = 4 << 20
 
@@ -56,7 +56,7 @@ class KnownHolds:
         if node in self._member.departed():
             return []  # another node may respond at its URL by now
         pages: list[tuple[float, Page]] = []
-        connection = Connection(self._member.network, node, PAGE_BYTES_MAX)
+        connection = Connection(self._member.network, node, PAGE_BYTES_MAX, connect_s=DEADLINE_S)
         try:
             while not pages or len(pages[-1][1].holds) == PAGE_HOLDS:
                 request = Question(generation, len(pages))

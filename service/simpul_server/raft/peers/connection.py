@@ -23,7 +23,10 @@ class Connection:
     """A connection to `node`. Only one caller at a time may use it."""
 
     def __init__(self, network: Network, node: NodeId, response_bytes_max: int, *, connect_s: float = 0.0) -> None:
-        """With `connect_s`, connecting has that many seconds of its own, and the request's deadline begins anew."""
+        """With `connect_s`, connecting does not count towards the request's deadline. TCP and TLS get that many
+        seconds, and so does the nodes' own handshake. Each of these two stages takes up to two round trips. So a
+        distant node gets enough time, and a host that is down still costs only one timeout.
+        """
         self._connect_s = connect_s
         self._network = network
         self._node = node
@@ -64,19 +67,21 @@ class Connection:
         """Connects while the request's timeout is stopped."""
         timer.reschedule(None)
         try:
-            async with asyncio.timeout(self._connect_s):
-                connected = await self._connect()
+            async with asyncio.timeout(self._connect_s) as stage_timer:
+                connected = await self._connect(stage_timer)
         except TimeoutError:
             raise Unreachable(f"no connection within {self._connect_s:g} s") from None
         timer.reschedule(asyncio.get_running_loop().time() + deadline_s)
         return connected
 
-    async def _connect(self) -> tuple[Channel, Answer]:
+    async def _connect(self, stage_timer: asyncio.Timeout | None = None) -> tuple[Channel, Answer]:
         """Opens a connection. Also returns the listener's response to the identity of this node."""
         network, node = self._network, self._node
         address = await network.address_of(node)
+        loop = asyncio.get_running_loop()
+        began_at = loop.time()
         connect = partial(
-            asyncio.get_running_loop().create_connection,
+            loop.create_connection,
             Channel,
             ssl=network.tls.to_peers if network.tls else None,
             server_hostname=address.host if network.tls else None,
@@ -84,12 +89,15 @@ class Connection:
         try:
             _, channel = await connect_to_any(await look_up(address.host), address.port, connect)
             self._channel = channel
+            if stage_timer is not None:
+                stage_timer.reschedule(loop.time() + self._connect_s)
             response = await protocol.introduce(channel, network.secrets[0], network.hello(node))
         except BaseException:
             network.note(node, is_there=False)
             raise
         # After a refusal the node is asked again who and where it is: it may not have responded in time before.
         network.note(node, is_there=not response.refusal)
+        network.last_connect_s = loop.time() - began_at
         channel.payload_bytes_max = self._payload_bytes_max
         return channel, response
 
@@ -103,8 +111,11 @@ class Connection:
 async def request_once(
     network: Network, node: NodeId, path: str, body: bytes, deadline_s: float, *, response_bytes_max: int = 4 << 10
 ) -> Answer | None:
-    """Send a rare request, on a connection of its own. Returns None if the node does not respond."""
-    connection = Connection(network, node, response_bytes_max)
+    """Send a rare request, on a connection of its own. Returns None if the node does not respond.
+
+    That takes five round trips with TLS, so `deadline_s` applies to each stage of connecting, and to the request.
+    """
+    connection = Connection(network, node, response_bytes_max, connect_s=deadline_s)
     try:
         return await connection.post(path, body, deadline_s)
     except Unreachable:

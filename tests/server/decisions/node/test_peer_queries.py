@@ -39,7 +39,7 @@ class Others:
         self.answers: dict[str, Answer | Exception] = {}
         self.closed: list[str] = []
 
-    def connect(self, _: Any, node: str, __: int) -> Any:
+    def connect(self, _: Any, node: str, __: int, **_timeouts: float) -> Any:
         async def post(_: str, body: bytes, __: float) -> Answer:
             self.notified.append(node)
             answer = self.answers.get(node, Answer("", b""))
