@@ -7,6 +7,10 @@ The node's own calls are not limited by it. Calls that finish work get twice the
 
 A call that was sent cannot be cancelled, and Redis may become slow at any moment. So the window never grows beyond
 what keeps Redis busy over its distance, however fast it replies.
+
+The distance counts as part of the latency, so a Redis that is more than LONG_ROUND_S away looks fully loaded. That is
+deliberate, and so is the small window after a quiet time. In a simulation, windows that subtracted the distance or
+rested at CALLS_NEARBY_MAX starved some nodes, and turned clean refusals of a slow Redis into unknown outcomes.
 """
 
 from enum import IntEnum

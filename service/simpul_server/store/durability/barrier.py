@@ -6,6 +6,10 @@ WAIT counts any replicas. The write is there because WAIT waits only for the wri
 keeps an idle primary that is cut off from passing a read. Once such a primary refuses the write, the offsets prove
 nothing, and no caller passes while an in-sync replica is silent.
 
+A caller joins a round only after its script has replied. Sending the round together with the script would save a round
+trip, but a proxy may run pipelined commands in another order. The offset would then be read before the script's write,
+and a write that no replica has would be acknowledged. tests/cluster/redis/test_reordering_proxy.py has such a proxy.
+
 In a planned failover, the primary becomes a replica while callers wait. They pass if its successor continues its data.
 """
 
