@@ -103,3 +103,15 @@ test("a renewal may take twice the last latency, up to half of the time that is 
 test("the wait for a lock does not count as latency", async () => {
   assert.deepEqual(await renewalTimeouts({ waited: 300, acquire: 1, renewal: 1 }), [16, 16]);
 });
+
+test("a client may leave the one node that it was given, but not a load balancer", (t) => {
+  const { Nodes } = internals("transport/nodes");
+  t.mock.method(Math, "random", () => 0);
+  const choiceAfterRefresh = (given) => {
+    const nodes = new Nodes([given], console);
+    nodes.adopt(given, [{ url: "http://near" }, { url: "http://far" }]);
+    return nodes.choose();
+  };
+  assert.equal(choiceAfterRefresh("http://near"), "http://far");
+  assert.equal(choiceAfterRefresh("http://balancer"), "http://balancer");
+});

@@ -83,3 +83,15 @@ async def test_very_slow_redis_keeps_latency_bounded_and_still_serves_the_nodes_
 async def test_a_distant_redis_is_kept_busy():
     results, _ = await load(ModelRedis(0.04), 1)
     assert results[1] > 0.7 * 400 / 0.04
+
+
+@pytest.mark.parametrize(("round_trip_s", "is_mostly_refused"), [(0.08, False), (0.12, True)])
+async def test_idle_redis_more_than_100_ms_away_is_taken_for_overloaded(round_trip_s, is_mostly_refused):
+    """docs/operate/install.md states this limit."""
+    redis = ModelRedis(round_trip_s)
+    await redis.shared.send(CALL)
+    results, _ = await load(redis, 1)
+    if is_mostly_refused:
+        assert results["store_busy"] > results[1]
+    else:
+        assert results.keys() == {1}
