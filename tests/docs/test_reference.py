@@ -133,6 +133,10 @@ OTHER_WORDS = {
     "hide_input_in_errors",  # of Pydantic
     "kill_timeout",  # of PM2
     "config_file",  # a field of INFO
+    "connected_clients",  # a field of INFO
+    "total_commands_processed",  # a field of INFO
+    "used_memory_lua",  # a field of INFO
+    "tool_calls",  # of OpenAI
     "remove_keys",  # defined in an example of shared-redis.md
     "wait_queue",  # a group of keys in lua/keys.toml
     "ignore_maxmemory",  # a function of lua/lib/memory.lua
