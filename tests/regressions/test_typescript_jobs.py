@@ -36,3 +36,29 @@ console.log(await first.result());
 
 def test_jobs_receipts_and_bursts_need_no_outbox(run_javascript: Callable[[str], str]) -> None:
     assert run_javascript(PROGRAM).splitlines()[-1] == "done"
+
+
+OWN_MEMBERS = """
+import assert from "node:assert/strict";
+import { currentJob, Simpul } from "simpul";
+
+const [sp, topic] = [new Simpul({ timeoutMs: 60_000 }), process.env.TOPIC];
+const tasks = sp.tasks(topic, { keepMs: 60_000 });
+
+const job = await tasks.enqueue("a", [], { id: "7" });
+job.isDuplicate = false;
+job.isDuplicate ||= true;
+assert.equal(JSON.stringify(job), JSON.stringify({ topic, id: "7", isDuplicate: true }));
+
+const members = { isDuplicate: "maybe", stream: "own" };
+assert.deepEqual({ ...Object.assign(sp.job(topic, "7"), members) }, { topic, id: "7", ...members });
+assert.equal(Object.assign(sp, { outbox: "own" }).outbox, "own");
+
+tasks.worker({ a: () => Object.assign(currentJob(), { emit: "own" }).emit });
+console.log(await job.result());
+await sp.close();
+"""
+
+
+def test_program_can_assign_is_duplicate_and_other_newer_members(run_javascript: Callable[[str], str]) -> None:
+    assert run_javascript(OWN_MEMBERS).splitlines()[-1] == "own"

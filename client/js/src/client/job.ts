@@ -54,6 +54,11 @@ export class Job<Result = unknown> {
     return this.#isDuplicate;
   }
 
+  /** A program may keep its own value under this name. It becomes an ordinary field, which JSON and copies include. */
+  set isDuplicate(value: boolean) {
+    Object.defineProperty(this, "isDuplicate", { value, writable: true, enumerable: true, configurable: true });
+  }
+
   status(): Promise<JobStatus> {
     const find = () => this.#context.transport.post("/queue/find", { topic: this.topic, id: this.id });
     if (!this.#publish) return find();
