@@ -24,11 +24,17 @@ export interface FamilyJob {
   id: string;
 }
 
+/** Messages of which none may overtake another. After one has failed, the unsent ones fail with its error. */
+interface Sequence {
+  failure?: unknown;
+}
+
 /** A message, and the caller that waits for it. */
 interface Entry extends Outgoing {
   deadline: number;
   inStep: boolean;
   job: FamilyJob | undefined;
+  sequence: Sequence | undefined;
   resolve: (published: Published) => void;
   reject: (error: unknown) => void;
 }
@@ -39,19 +45,25 @@ export class Publishers {
 
   constructor(private readonly transport: Transport) {}
 
-  publish(topic: string, { id, json }: Outgoing, job?: FamilyJob): Promise<Published> {
+  publish(topic: string, { id, json }: Outgoing, job?: FamilyJob, sequence?: Sequence): Promise<Published> {
     const deadline = now() + this.transport.timeoutMs;
-    return new Promise((resolve, reject) =>
-      this.of(topic).add({ id, json, deadline, inStep: isInStep(), job, resolve, reject }),
-    );
+    return new Promise((resolve, rejectCall) => {
+      const reject = sequence ? failingSequence(sequence, rejectCall) : rejectCall;
+      this.of(topic).add({ id, json, deadline, inStep: isInStep(), job, sequence, resolve, reject });
+    });
+  }
+
+  /** Like `publishMany`, but after a failed message, the rest of its batch is not sent either. */
+  publishInOrder(topic: string, messages: Outgoing[]): Promise<Published[]> {
+    return this.publishMany(topic, messages, undefined, {});
   }
 
   /** Each batch has its own timeout. After a failed message, later batches are not sent. */
-  async publishMany(topic: string, messages: Outgoing[], job?: FamilyJob): Promise<Published[]> {
+  async publishMany(topic: string, messages: Outgoing[], job?: FamilyJob, sequence?: Sequence): Promise<Published[]> {
     const results: Published[] = [];
     while (results.length < messages.length) {
       const batch = nextBatch(messages, results.length);
-      const outcomes = await Promise.allSettled(batch.map((message) => this.publish(topic, message, job)));
+      const outcomes = await Promise.allSettled(batch.map((message) => this.publish(topic, message, job, sequence)));
       for (const outcome of outcomes) {
         if (outcome.status === "fulfilled") results.push(outcome.value);
         else throw withProgress(outcome.reason, results.length, messages.length);
@@ -120,8 +132,12 @@ class TopicPublisher {
   /** Settles every entry. Returns the error if the topic is full. */
   private async send(entries: Entry[]): Promise<SimpulError | undefined> {
     const time = now();
-    const batch = entries.filter((entry) => entry.deadline > time);
-    for (const entry of entries.slice(0, entries.length - batch.length)) entry.reject(this.timedOut(false));
+    const batch: Entry[] = [];
+    for (const entry of entries) {
+      if (entry.deadline <= time) entry.reject(this.timedOut(false));
+      else if (entry.sequence?.failure) entry.reject(entry.sequence.failure);
+      else batch.push(entry);
+    }
     if (batch.length === 0) return undefined;
     try {
       this.expireEarlier(batch);
@@ -206,6 +222,14 @@ class TopicPublisher {
     const detail = `A publish to ${this.topic} timed out${wasSent ? "" : " behind earlier ones"}.`;
     return noResponse(detail, wasSent, "Check that the nodes are running. If so, raise `timeoutMs`.");
   }
+}
+
+/** A `reject` that also records its error as the failure of the sequence. */
+function failingSequence(sequence: Sequence, reject: Entry["reject"]): Entry["reject"] {
+  return (error) => {
+    sequence.failure ??= error;
+    reject(error);
+  };
 }
 
 /** The messages from `start` on that fit into one request. */
