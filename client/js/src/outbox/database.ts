@@ -7,13 +7,18 @@ import type { Logger } from "../common/log";
 type QueryFunction = (sql: string, values: string[]) => PromiseLike<unknown>;
 type Method = (...args: never[]) => unknown;
 
-/** A pool or a transaction of pg, postgres.js, Drizzle, Kysely or Prisma. For any other library, a function. */
+/**
+ * A pool or a transaction of pg, postgres.js, Drizzle, Kysely, Knex, TypeORM, Sequelize or Prisma. For any other
+ * library, a function.
+ */
 export type OutboxDatabase =
   | QueryFunction
   | { query: Method }
   | { unsafe: Method }
   | { execute: Method; transaction: Method }
   | { executeQuery: Method }
+  | { raw: Method; queryBuilder: Method }
+  | { afterCommit: Method; commit: Method }
   | { $queryRawUnsafe: Method };
 
 /** All values are text, because libraries disagree on how they send arrays, numbers and JSON. */
@@ -29,12 +34,24 @@ export interface Pool {
   transaction: Borrow | undefined;
 }
 
-type Library = "Prisma" | "postgres.js" | "Kysely" | "Drizzle" | "pg" | "function";
+/** TypeORM counts as pg, whose `query` it shares. */
+type Library = "Prisma" | "Prisma 8" | "postgres.js" | "Kysely" | "Drizzle" | "Knex" | "Sequelize" | "pg" | "function";
 type Methods = Record<string, (...args: unknown[]) => never>;
 
 interface PgEmitter {
   on(event: "error", listener: (error: unknown) => void): unknown;
   off(event: "error", listener: (error: unknown) => void): unknown;
+}
+
+/** A connection of pg, or an object that wraps one. */
+interface PgHandle {
+  getTransactionStatus?(): string | null;
+  /** In a transaction of Drizzle. */
+  session?: { client?: PgHandle };
+  /** In an entity manager of TypeORM. */
+  queryRunner?: PgHandle;
+  /** In a query runner of TypeORM. */
+  databaseConnection?: PgHandle;
 }
 
 interface PgPool extends PgEmitter {
@@ -44,6 +61,9 @@ interface PgPool extends PgEmitter {
 
 /** Prisma's defaults of a few seconds would end a query before the relay's own timeout does. */
 const PRISMA_TIMEOUTS = { maxWait: 60_000, timeout: 600_000 };
+const PG_STATUS_IDLE = "I";
+/** A quoted name, or else a parameter, whose number it captures. */
+const NAME_OR_PARAMETER = /"[^"]*"|\$(\d+)/g;
 
 export function executorOf(database: OutboxDatabase): Execute {
   const query = queryOf(database);
@@ -55,7 +75,21 @@ export function executorOf(database: OutboxDatabase): Execute {
   };
 }
 
+/** Whether the last statement is known to have run outside a transaction. Only a connection of pg reports that. */
+export function hasAutocommitted(transaction: OutboxDatabase): boolean {
+  if (!["pg", "Drizzle"].includes(libraryOf(transaction))) return false;
+  const handle = transaction as PgHandle;
+  const connection = handle.session?.client ?? (handle.queryRunner ?? handle).databaseConnection ?? handle;
+  return connection.getTransactionStatus?.() === PG_STATUS_IDLE;
+}
+
 export function poolOf(database: OutboxDatabase): Pool {
+  if (libraryOf(database) === "Prisma 8") {
+    throw new TypeError(
+      "sp.outbox() cannot query through the client of Prisma 8. Pass a pg Pool instead, such as the one in Prisma's " +
+        "option `pg`. outbox.enqueue still takes Prisma's transactions.",
+    );
+  }
   const pgPool = pgPoolOf(database);
   if (pgPool) return borrowingFrom(pgPool);
   const execute = executorOf(database);
@@ -89,11 +123,14 @@ function libraryOf(database: OutboxDatabase): Library {
   if (has("unsafe")) return "postgres.js";
   if (has("executeQuery")) return "Kysely";
   if (has("execute") && has("selectDistinctOn")) return "Drizzle";
+  if ("orm" in members && "sql" in Object(members.raw)) return "Prisma 8";
+  if (has("getQueryInterface") || (has("afterCommit") && "sequelize" in members)) return "Sequelize";
   if (has("query")) return "pg";
+  if (has("raw") && has("queryBuilder")) return "Knex";
   if (typeof database === "function") return "function";
   throw new TypeError(
-    "The outbox needs a pool or a transaction of pg, postgres.js, Drizzle, Kysely or Prisma on PostgreSQL. " +
-      "For another library, pass a function (sql, values) that returns the rows.",
+    "The outbox needs a pool or a transaction of pg, postgres.js, Drizzle, Kysely, Knex, TypeORM, Sequelize or " +
+      "Prisma on PostgreSQL. For another library, pass a function (sql, values) that returns the rows.",
   );
 }
 
@@ -112,11 +149,43 @@ function queryOf(database: OutboxDatabase): QueryFunction {
       };
     case "Drizzle":
       return (sql, params) => methods.execute!({ getSQL: () => ({ toQuery: () => ({ sql, params }) }) });
+    case "Knex":
+      return (sql, values) => {
+        const { texts, parameters } = splitAtParameters(sql.replaceAll("?", "\\?"), values);
+        return methods.raw!(texts.join("?"), parameters);
+      };
+    case "Sequelize": {
+      const { sequelize } = database as { sequelize?: Methods }; // only a transaction has it
+      return (sql, bind) => (sequelize ?? methods).query!(sql, { bind, transaction: sequelize && database });
+    }
+    case "Prisma 8":
+      // A statement must declare its columns. These are those of the insert, the only one that a transaction runs.
+      return (sql, values) => {
+        const { texts, parameters } = splitAtParameters(sql, values);
+        const { raw } = database as unknown as { raw: Methods };
+        const statement: Methods = raw.sql!(Object.assign(texts, { raw: texts }), ...parameters);
+        const typed: Methods = statement.returnsRow!({ database: "pg/text@1", schema: "pg/text@1" });
+        return methods.query!(typed.build!());
+      };
     case "pg":
       return (sql, values) => methods.query!(sql, values);
     case "function":
       return database as QueryFunction;
   }
+}
+
+/** For libraries without numbered parameters: the texts around the parameters, and the value for each gap. */
+function splitAtParameters(sql: string, values: string[]): { texts: string[]; parameters: string[] } {
+  const texts: string[] = [];
+  const parameters: string[] = [];
+  let start = 0;
+  for (const { 0: token, 1: number, index } of sql.matchAll(NAME_OR_PARAMETER)) {
+    if (number === undefined) continue;
+    texts.push(sql.slice(start, index));
+    parameters.push(values[Number(number) - 1]!);
+    start = index + token.length;
+  }
+  return { texts: [...texts, sql.slice(start)], parameters };
 }
 
 type Begin = <Result>(work: (transaction: OutboxDatabase) => Promise<Result>) => Promise<Result>;
@@ -130,6 +199,9 @@ function beginOf(database: OutboxDatabase): Begin | undefined {
       return (work) => methods.begin!(work);
     case "Kysely":
       return (work) => (methods.transaction!() as Methods).execute!(work);
+    case "Knex":
+    case "Sequelize":
+      return (work) => methods.transaction!(work);
     case "Drizzle":
       // On a single client of pg, the relay's COMMIT could end a transaction of the program.
       return "query" in Object(methods.$client) ? undefined : (work) => methods.transaction!(work);

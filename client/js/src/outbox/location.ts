@@ -4,11 +4,11 @@ import type { Logger } from "../common/log";
 import type { Location } from "./store";
 
 export class LocationCheck {
-  private relayLocation: Promise<Location> | undefined;
+  private relayLocation: Promise<Location | undefined> | undefined;
   private hasWarned = false;
 
   constructor(
-    private readonly locateRelay: () => Promise<Location>,
+    private readonly locateRelay: () => Promise<Location | undefined>,
     private readonly log: Logger,
   ) {}
 
@@ -16,10 +16,11 @@ export class LocationCheck {
    * Do not await this in a transaction, which may hold the pool's only connection. It never rejects.
    * A difference is no error, because a test may have a database of its own.
    */
-  async compare(written: Location): Promise<void> {
+  async compare(written: Location | undefined): Promise<void> {
     if (this.hasWarned) return;
     const read = await (this.relayLocation ??= this.locateRelay()).catch(() => undefined);
     if (!read) return (this.relayLocation = undefined); // the next job retries, and relays report the database's error
+    if (!read.database || !written?.database) return; // a query function returns rows of an unknown shape
     if (this.hasWarned || (read.database === written.database && read.schema === written.schema)) return;
     this.hasWarned = true;
     this.log.warn(

@@ -5,6 +5,7 @@ import { AsyncResource } from "node:async_hooks";
 import { after, clearTimeout, now } from "../common/clock";
 import type { Logger } from "../common/log";
 import type { Execute, Pool } from "./database";
+import { plainRows } from "./results";
 
 /** It doubles with each timeout, so a query that is only slow ends, and few connections are left waiting. */
 export const QUERY_TIMEOUT_MS = 15_000;
@@ -22,6 +23,7 @@ export function inBackground<Result>(work: () => Result): Result {
 }
 
 export class Queries {
+  hasUsedPool = false;
   /** By statement, until it is fast again. */
   private readonly timeoutsMs = new Map<string, number>();
   private defaultIsolation: string | undefined;
@@ -50,7 +52,14 @@ export class Queries {
 
   private async readDefaultIsolation(signal?: AbortSignal): Promise<string> {
     const sql = "SELECT current_setting('transaction_isolation') AS level";
-    const [{ level }] = (await this.runPlain(sql, [], signal)) as [{ level: string }];
+    const [row] = await this.runPlain<{ level?: unknown } | null>(sql, [], signal);
+    const level = row?.level;
+    if (typeof level !== "string") {
+      throw new TypeError(
+        "The outbox cannot read the results of its queries. " +
+          "Give sp.outbox() a pool or a function that returns each row as an object, with the columns' own names.",
+      );
+    }
     if (!this.pool.transaction && UNSAFE_ISOLATION.includes(level)) {
       this.log.warnOnce(
         `The outbox's queries run at ${level.toUpperCase()}, so they may cause serialization failures. ` +
@@ -61,12 +70,13 @@ export class Queries {
   }
 
   /** Does not wait for a query that it has given up. Only pg can close that query's connection. */
-  private timed<Result>(
+  private timed<Row>(
     sql: string,
     signal: AbortSignal | undefined,
-    query: (ended: AbortSignal) => Promise<Result>,
-  ): Promise<Result> {
+    query: (ended: AbortSignal) => Promise<Row[]>,
+  ): Promise<Row[]> {
     signal?.throwIfAborted();
+    this.hasUsedPool = true;
     const [timeoutMs, beganAt] = [this.timeoutsMs.get(sql) ?? QUERY_TIMEOUT_MS, now()];
     const ended = new AbortController();
     const givenUp = new Promise<never>((_, reject) => {
@@ -78,7 +88,7 @@ export class Queries {
     }).unref();
     const onAbort = () => ended.abort(signal!.reason);
     signal?.addEventListener("abort", onAbort);
-    const running = inBackground(async () => await query(ended.signal));
+    const running = inBackground(async () => plainRows(await query(ended.signal)));
     return Promise.race([running, givenUp]).finally(() => {
       clearTimeout(timer);
       signal?.removeEventListener("abort", onAbort);
