@@ -3,10 +3,11 @@
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import pytest
 
-from tests.harness.databases.postgres import postgres_server
+from tests.harness.databases.postgres import pgbouncer, postgres_server
 from tests.harness.support import redis_server, shared_cluster
 from tests.typescript.dependencies import installed
 from tests.typescript.package import PATH, SOURCES, install
@@ -14,16 +15,27 @@ from tests.typescript.package import PATH, SOURCES, install
 _HERE = Path(__file__).parent
 
 
+def _program_folder(folder: Path, source: Path, *libraries: str) -> Path:
+    install(folder)
+    for name in libraries:
+        (folder / "node_modules" / name).symlink_to(installed(source) / "node_modules" / name)
+    (folder / "node_modules/superjson").symlink_to(SOURCES / "node_modules/superjson")
+    for file in (_HERE.parent / "helpers.mjs", source / "types.ts", *_HERE.glob("*.mjs")):
+        shutil.copy(file, folder)
+    return folder
+
+
 @pytest.fixture(scope="session")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    made = tmp_path_factory.mktemp("outbox")
-    install(made)
-    for name in ("pg", "postgres", "drizzle-orm", "kysely", "@types"):
-        (made / "node_modules" / name).symlink_to(installed(_HERE) / "node_modules" / name)
-    (made / "node_modules/superjson").symlink_to(SOURCES / "node_modules/superjson")
-    for source in (_HERE.parent / "helpers.mjs", _HERE / "types.ts", *_HERE.glob("*.mjs")):
-        shutil.copy(source, made)
-    return made
+    libraries = "pg", "postgres", "drizzle-orm", "kysely", "@types"
+    return _program_folder(tmp_path_factory.mktemp("outbox"), _HERE, *libraries)
+
+
+@pytest.fixture(scope="session")
+def orm_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Has the large libraries of `orms/package.json`, which only tests with the marker `release` install."""
+    libraries = "pg", "knex", "sequelize", "typeorm", "drizzle-orm", "drizzle-kit", "@prisma", "@types"
+    return _program_folder(tmp_path_factory.mktemp("orms"), _HERE / "orms", *libraries)
 
 
 @pytest.fixture(scope="module")
@@ -36,3 +48,9 @@ def env(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, str]]:
     ):
         database = f"postgresql://postgres@127.0.0.1:{port}/postgres"
         yield {"PATH": PATH, "SIMPUL_URL": node.url, "DATABASE_URL": database}
+
+
+@pytest.fixture(scope="module")
+def pooled_env(env: dict[str, str]) -> Iterator[dict[str, str]]:
+    with pgbouncer(urlsplit(env["DATABASE_URL"]).port) as port:
+        yield env | {"PGBOUNCER_URL": f"postgresql://postgres@127.0.0.1:{port}/postgres"}

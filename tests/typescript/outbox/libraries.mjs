@@ -31,9 +31,25 @@ function withDrizzle(pool, { close }) {
   return { pool, transaction: (work) => pool.transaction(work), run: (on, sql) => on.execute(sql), close };
 }
 
+async function withSequelize(url, max) {
+  const { Sequelize } = await import("sequelize");
+  const pool = new Sequelize(url, { pool: { max }, logging: false });
+  const run = (on, sql, bind) => pool.query(sql, { bind, transaction: on === pool ? undefined : on });
+  return { pool, transaction: (work) => pool.transaction(work), run, close: () => pool.close() };
+}
+
+/** The client of Prisma 8, without models. */
+export async function prisma8(pool) {
+  const { defineContract, postgres15, postgresDriver } = await import("@prisma/orm-postgres/contract-builder");
+  const { default: postgres } = await import("@prisma/orm-postgres/runtime");
+  const requiredCapabilities = [...postgres15, ...postgresDriver];
+  return postgres({ contract: defineContract({ requiredCapabilities }, () => ({ models: {} })), pg: pool });
+}
+
 export const LIBRARIES = {
   pg: withPg,
   "postgres.js": withPostgresJs,
+  "postgres.js with PascalCase": (url, max) => withPostgresJs(url, max, { transform: "pascal" }),
   async "Drizzle on pg"(url, max) {
     const { drizzle } = await import("drizzle-orm/node-postgres");
     const driver = withPg(url, max);
@@ -59,6 +75,36 @@ export const LIBRARIES = {
     const pool = new PrismaClient({ adapter: new PrismaPg({ connectionString: url, max }) }).$extends({});
     const transaction = (work) => pool.$transaction(work, { maxWait: 60_000, timeout: 60_000 });
     return { pool, transaction, run: (on, sql) => on.$executeRawUnsafe(sql), close: () => pool.$disconnect() };
+  },
+  async "Prisma 8"(url, max) {
+    const { pool, close } = withPg(url, max);
+    const db = await prisma8(pool);
+    const plan = (sql) =>
+      db.raw
+        .sql(Object.assign([sql], { raw: [sql] }))
+        .affectedCount()
+        .build();
+    const run = (on, sql) => (on === pool ? pool.query(sql) : on.execute(plan(sql)));
+    return { pool, transaction: (work) => db.transaction(work), run, close };
+  },
+  async Knex(url, max) {
+    const { default: knex } = await import("knex");
+    const pool = knex({ client: "pg", connection: url, pool: { min: 0, max } });
+    const close = () => pool.destroy();
+    return { pool, transaction: (work) => pool.transaction(work), run: (on, sql) => on.raw(sql), close };
+  },
+  async TypeORM(url, max) {
+    const { DataSource } = await import("typeorm");
+    const pool = await new DataSource({ type: "postgres", url, poolSize: max }).initialize();
+    const close = () => pool.destroy();
+    return { pool, transaction: (work) => pool.transaction(work), run: (on, sql) => on.query(sql), close };
+  },
+  Sequelize: withSequelize,
+  async "function on Sequelize"(url, max) {
+    const driver = await withSequelize(url, max);
+    const asFunction = (on) => (sql, values) => driver.run(on, sql, values);
+    const transaction = (work) => driver.transaction((opened) => work(asFunction(opened)));
+    return { pool: asFunction(driver.pool), transaction, run: (on, sql) => on(sql), close: driver.close };
   },
   function(url, max) {
     const driver = withPg(url, max);

@@ -14,6 +14,8 @@ export const ROLLBACK = new Error("roll back");
 const relay = internals("outbox/relay");
 Object.assign(relay, { SWEEP_INTERVAL_MS: 20, RETRY_MS: 20, STOP_TIMEOUT_MS: 60_000 });
 internals("outbox/queries").QUERY_TIMEOUT_MS = 60_000;
+internals("outbox/shared-batches").PREVIOUS_BATCH_WAIT_MS = 60_000;
+Object.assign(internals("outbox/row-finder"), { SEARCH_TIMEOUT_MS: 60_000, PUBLISH_TIMEOUT_MS: 60_000 });
 
 const admin = new pg.Pool({ connectionString: process.env.DATABASE_URL, max: 2 });
 after(() => admin.end());
@@ -79,8 +81,7 @@ export async function shop(t, { library = "pg", url = process.env.DATABASE_URL, 
   /** What the cluster has, without publishing the job's row. */
   const found = ({ topic, id }) =>
     sp
-      .job(topic, id)
-      .status()
+      .call("/queue/find", { topic, id })
       .catch((error) => (error.code === "message_unknown" ? undefined : Promise.reject(error)));
   const { topic } = tasks;
   return { sp, log, db, outbox, tasks, topic, ran, note, enqueue, commit, commitAll, work, workUntilEmpty, found };

@@ -3,10 +3,12 @@ import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 
 import { client, gate, range, shorten, until } from "./helpers.mjs";
-import { LIBRARIES } from "./libraries.mjs";
+import { LIBRARIES, prisma8 } from "./libraries.mjs";
 import { checkAgain, DAY_MS, ids, ROLLBACK, shop, sql, untilRows } from "./shop.mjs";
 
 const SERIALIZABLE = "ALTER DATABASE postgres SET default_transaction_isolation = serializable";
+/** These run a query that follows the ROLLBACK on a connection of pg, which the outbox can reach. */
+const REPORTS_AUTOCOMMIT = ["pg", "Drizzle on pg", "TypeORM"];
 
 for (const library of process.argv.slice(2)) {
   describe(library, () => {
@@ -26,6 +28,45 @@ for (const library of process.argv.slice(2)) {
         assert.deepEqual(ran, [value, "left to the relay"]);
         assert.deepEqual(await job.result(), value); // kept, although the tasks have no keepMs
         assert.deepEqual(log.warnings, []);
+      });
+
+      test(`with ${setup}, a job that is found by its id is published behind the earlier rows of its key`, async (t) => {
+        const { sp, log, ran, commitAll, workUntilEmpty } = await shop(t, { library, url });
+        const [, ship] = await commitAll(["charge\0", "ship"], { key: `"é😀'?$1\\` });
+        assert.equal((await sp.job(ship.topic, ship.id).status()).state, "waiting");
+        await workUntilEmpty();
+        assert.deepEqual([ran, log.warnings], [["charge\0", "ship"], []]);
+      });
+
+      if (!REPORTS_AUTOCOMMIT.includes(library)) continue;
+      test(`with ${setup}, inserts behind the ROLLBACK of a Promise.all get one warning`, async (t) => {
+        const { db, log, enqueue } = await shop(t, { library, url });
+        let branches;
+        const failing = db.transaction((transaction) => {
+          branches = range(2).map(async (order) => {
+            await db.run(transaction, "SELECT 1");
+            await enqueue(transaction, order);
+          });
+          return Promise.all([...branches, Promise.reject(ROLLBACK)]);
+        });
+        await assert.rejects(failing, ROLLBACK);
+        await Promise.all(branches);
+        assert.deepEqual([(await ids()).length, log.warnings.length], [2, 1]);
+        assert.match(log.warnings[0], /outside a transaction.*Promise\.all/);
+      });
+    }
+
+    test("a Promise.all that commits gets no warning", async (t) => {
+      const { db, log, enqueue } = await shop(t, { library });
+      await db.transaction((transaction) => Promise.all(range(3).map((order) => enqueue(transaction, order))));
+      assert.deepEqual([(await ids()).length, log.warnings], [3, []]);
+    });
+
+    if (library === "Prisma 8") {
+      test("sp.outbox asks for a pg pool instead of Prisma's client", async (t) => {
+        const { sp, db } = await shop(t, { library });
+        const prisma = await prisma8(db.pool);
+        assert.throws(() => sp.outbox(prisma), /Pass a pg Pool/);
       });
     }
 
@@ -109,7 +150,7 @@ for (const library of process.argv.slice(2)) {
       const prepare = `${SERIALIZABLE}; CREATE TABLE stock AS SELECT 1 AS items`;
       const { db, log, enqueue, commit, workUntilEmpty } = await shop(t, { library, max: 2, prepare });
       await commit(1);
-      if (library === "function") {
+      if (library.startsWith("function") || library === "TypeORM") {
         await workUntilEmpty();
         return assert.match(log.warnings.join(), /queries run at SERIALIZABLE/);
       }

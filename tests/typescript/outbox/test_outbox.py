@@ -2,14 +2,11 @@
 
 import os
 import shutil
-from collections.abc import Iterator
 from pathlib import Path
-from urllib.parse import urlsplit
 
 import pytest
 
-from tests.harness.databases.postgres import pgbouncer
-from tests.harness.manual_pages import Page, page
+from tests.harness.manual_pages import page
 from tests.harness.support import cluster, redis_server
 from tests.typescript.dependencies import OFFLINE, installed
 from tests.typescript.package import compile_strictly, run
@@ -17,6 +14,7 @@ from tests.typescript.package import compile_strictly, run
 pytestmark = pytest.mark.slow
 
 LIBRARIES = ["pg", "postgres.js", "Drizzle on pg", "Drizzle on postgres.js, with a replica", "Kysely", "function"]
+ORMS = ["Knex", "TypeORM", "Sequelize", "function on Sequelize", "Prisma 8"]
 
 
 def run_suite(*command: str, folder: Path, env: dict[str, str]) -> None:
@@ -24,13 +22,9 @@ def run_suite(*command: str, folder: Path, env: dict[str, str]) -> None:
     assert "# fail 0" in run("node", "--test-reporter=tap", *command, cwd=folder, env=env)
 
 
-@pytest.fixture(scope="module")
-def pooled_env(env: dict[str, str]) -> Iterator[dict[str, str]]:
-    with pgbouncer(urlsplit(env["DATABASE_URL"]).port) as port:
-        yield env | {"PGBOUNCER_URL": f"postgresql://postgres@127.0.0.1:{port}/postgres"}
-
-
-@pytest.mark.parametrize("library", LIBRARIES)
+@pytest.mark.parametrize(
+    "library", [*LIBRARIES, pytest.param("postgres.js with PascalCase", marks=pytest.mark.release)]
+)
 def test_outbox_works_with_library(library: str, folder: Path, pooled_env: dict[str, str]) -> None:
     run_suite("stores.mjs", library, folder=folder, env=pooled_env)
 
@@ -40,12 +34,33 @@ def test_outbox_works_with_library(library: str, folder: Path, pooled_env: dict[
 def test_outbox_works_with_prisma(folder: Path, pooled_env: dict[str, str]) -> None:
     source = Path(__file__).with_name("prisma")
     prisma = installed(source)
-    shutil.copy(source / "schema.prisma", prisma)
+    (model,) = (block.text for block in page("docs/guide/outbox.md").blocks if block.file == "schema.prisma")
+    (prisma / "schema.prisma").write_text((source / "schema.prisma").read_text() + model)
     # Generating a client needs no schema engine, which Prisma would otherwise download.
     offline = {**os.environ, **OFFLINE, "PRISMA_SCHEMA_ENGINE_BINARY": shutil.which("false")}
     run("node_modules/.bin/prisma", "generate", cwd=prisma, env=offline)
     (folder / "node_modules/@prisma").symlink_to(prisma / "node_modules/@prisma")
     run_suite("stores.mjs", "Prisma", folder=folder, env=pooled_env | OFFLINE)
+
+
+@pytest.mark.release
+@pytest.mark.timeout(900)
+@pytest.mark.parametrize("orm", ORMS)
+def test_outbox_works_with_orm(orm: str, orm_folder: Path, pooled_env: dict[str, str]) -> None:
+    run_suite("stores.mjs", orm, folder=orm_folder, env=pooled_env | OFFLINE)
+
+
+@pytest.mark.release
+@pytest.mark.timeout(900)
+def test_types_of_the_orms_fit(orm_folder: Path) -> None:
+    compile_strictly(orm_folder, "types.ts")
+
+
+@pytest.mark.parametrize("url", ["DATABASE_URL", pytest.param("PGBOUNCER_URL", marks=pytest.mark.release)])
+def test_unpublished_rows_are_published_in_order_or_reported(
+    url: str, folder: Path, pooled_env: dict[str, str]
+) -> None:
+    run_suite("unpublished.mjs", folder=folder, env=pooled_env | {"DATABASE_URL": pooled_env[url]})
 
 
 def test_relay_follows_the_rules_of_the_outbox(folder: Path, env: dict[str, str]) -> None:
@@ -59,11 +74,3 @@ def test_steps_store_the_results_of_the_libraries(folder: Path, env: dict[str, s
 def test_outbox_loses_no_job_under_faults(folder: Path, env: dict[str, str], tmp_path: Path) -> None:
     with redis_server(tmp_path / "redis") as redis, cluster(tmp_path, redis.url, 1) as (node,):
         run_suite("faults.mjs", folder=folder, env=env | {"SIMPUL_URL": node.url, "REDIS_PORT": str(redis.port)})
-
-
-def test_types_of_the_libraries_fit_and_the_example_of_the_guide_runs(folder: Path, env: dict[str, str]) -> None:
-    guide = page("docs/guide/outbox.md")
-    (example,) = Page(guide.path, guide.section("TypeScript")).blocks
-    (folder / "example.ts").write_text(example.text)
-    compile_strictly(folder, "types.ts", "example.ts")
-    assert run("node", "example.js", cwd=folder, env=env) == "a mail about order 17\n"

@@ -2,6 +2,7 @@
 
 import type { Logger } from "../common/log";
 import { Relays } from "../outbox/relays";
+import { UnknownJobs } from "../outbox/unknown-jobs";
 import { Declarations } from "../queue/declarations";
 import { Publishers } from "../queue/publisher";
 import { Schedules } from "../queue/schedules";
@@ -25,6 +26,7 @@ export class Context {
   readonly workers = new Set<{ stop(options: { timeoutMs?: number }): Promise<void> }>();
   readonly dispatchers = new Set<BurstWorker>();
   readonly relays = new Relays();
+  readonly unknownJobs = new UnknownJobs();
   readonly publishers: Publishers;
   readonly declarations: Declarations;
   readonly schedules: Schedules;

@@ -6,6 +6,7 @@ import { asSimpulError, clientClosed, explainOldNodes, JobFailed, SimpulError } 
 import { isSimple, snapshot } from "../common/json";
 import { newRequestId } from "../common/names";
 import { checkOptions } from "../common/options";
+import { shortWait, unlessAborted, type Wait } from "../outbox/unknown-jobs";
 import { logHints } from "../queue/hints";
 import { noteSend } from "../common/scope";
 import { queueName } from "../steps/signal-queues";
@@ -60,14 +61,7 @@ export class Job<Result = unknown> {
   }
 
   status(): Promise<JobStatus> {
-    const find = () => this.#context.transport.post("/queue/find", { topic: this.topic, id: this.id });
-    if (!this.#publish) return find();
-    return this.#publishRow()
-      .then(find)
-      .then((found) => {
-        this.#publish = undefined;
-        return found;
-      });
+    return this.#status(shortWait());
   }
 
   /**
@@ -94,9 +88,15 @@ export class Job<Result = unknown> {
     const { transport, workerChecks } = this.#context;
     const reader = new StreamReader(transport, workerChecks, this, () => this.reportWaiter(signal), options);
     if (this.#publish) await this.#publishRow(signal);
+    const open = async () => {
+      const items = reader.items<Value>();
+      return { first: await items.next(), rest: items };
+    };
     let found: JobStatus;
     do {
-      yield* reader.items<Value>();
+      const { first, rest } = await this.#request(open, { deadline: Infinity, awaitsJob: true, signal });
+      if (!first.done) yield first.value;
+      yield* rest;
       found = await transport.post("/queue/find", { topic: this.topic, id: this.id }, { signal });
     } while (!FINAL_STATES.includes(found.state)); // a redrive or a rerun has come in between
     if (found.state !== "done" || found.result_dropped) throw whyNoResult(this, found);
@@ -106,7 +106,7 @@ export class Job<Result = unknown> {
   async cancel(): Promise<boolean> {
     if (this.#publish) await this.#publishRow();
     const request = { topic: this.topic, id: this.id, request_id: newRequestId() };
-    const response = await this.#context.transport.post("/queue/cancel", request);
+    const response = await this.#request(() => this.#context.transport.post("/queue/cancel", request), shortWait());
     logHints(this.#context.log, "cancel", request, response);
     return response.cancelled;
   }
@@ -135,43 +135,48 @@ export class Job<Result = unknown> {
     return this.#context.transformers.get(this.topic);
   }
 
+  /** Sends a request about this job, which may first have to be published from an outbox. */
+  #request<Response>(send: () => Promise<Response>, wait: Wait): Promise<Response> {
+    return this.#context.unknownJobs.request(this, send, wait);
+  }
+
+  async #status(wait: Wait): Promise<JobStatus> {
+    if (this.#publish) await this.#publishRow();
+    const find = () => this.#context.transport.post("/queue/find", { topic: this.topic, id: this.id });
+    const found = await this.#request(find, wait);
+    this.#publish = undefined;
+    return found;
+  }
+
   /** Concurrent calls share one attempt, and so keep their order. It resolves early if the signal is aborted. */
   #publishRow(signal?: AbortSignal): Promise<void> {
     this.#publishing ??= this.#publish!().then((isPublished) => {
       this.#publishing = undefined;
       if (isPublished) this.#publish = undefined;
     });
-    const publishing = this.#publishing;
-    return new Promise((resolve) => {
-      const end = () => {
-        signal?.removeEventListener("abort", end);
-        resolve();
-      };
-      signal?.addEventListener("abort", end);
-      if (signal?.aborted) end();
-      else void publishing.then(end);
-    });
+    return unlessAborted(this.#publishing, signal);
   }
 
   private postSignal(fields: { name: string; numbered?: boolean }, data: unknown): Promise<Answer<"/queue/signal">> {
-    const { transport, pendingSignals } = this.#context;
+    const { transport, pendingSignals, unknownJobs } = this.#context;
     const request = { topic: this.topic, id: this.id, ...fields, request_id: newRequestId() };
     const post = (stored: unknown) => transport.post("/queue/signal", { ...request, data: stored });
-    if (!this.#transformer && !this.#publish) return post(data);
-    const response = this.encodeSignal(data).then(post);
+    if (!this.#transformer && !unknownJobs.hasOutbox) return post(data);
+    const wait = shortWait();
+    const response = this.encodeSignal(data, wait).then((stored) => this.#request(() => post(stored), wait));
     pendingSignals.add(response);
     return response.finally(() => pendingSignals.delete(response));
   }
 
   /** Only the cluster knows whether the job is plain: even `enqueue` may have returned an older job with its id. */
-  private async encodeSignal(data: unknown): Promise<unknown> {
+  private async encodeSignal(data: unknown, wait: Wait): Promise<unknown> {
     // Copied now, because the caller may change its data later.
     const subject = `A signal to a job of ${this.topic}`;
     const readPlain = snapshot(() => data, this.#context.log, subject);
-    if (!this.#transformer) return this.#publishRow().then(readPlain);
+    if (!this.#transformer) return this.#publish ? this.#publishRow().then(readPlain) : readPlain();
     const readWrapped = snapshot(() => wrap(this.#transformer, data), this.#context.log, subject);
     const isJson = isSimple(data);
-    const isPlain = await this.status().then(
+    const isPlain = await this.#status(wait).then(
       ({ message }) => !isTransformedJob(message.data),
       (error: unknown) => {
         const { status } = asSimpulError(error);
@@ -200,8 +205,10 @@ export class Job<Result = unknown> {
     try {
       if (this.#publish) await this.#publishRow(options.signal);
       await this.reportWaiter(options.signal);
+      const poll = () => this.poll(deadline, pollMs, isClosed, options.signal);
+      const wait = { deadline, awaitsJob: true, signal: options.signal };
       while (!isClosed()) {
-        const found = await this.poll(deadline, pollMs, isClosed, options.signal).catch((error: unknown) => {
+        const found = await this.#request(poll, wait).catch((error: unknown) => {
           if (!isClosed()) throw error;
         });
         if (!found) break;

@@ -2,10 +2,12 @@
 
 import { hide } from "../common/hide";
 import { checkOptions } from "../common/options";
-import { executorOf, type OutboxDatabase, poolOf, survivePoolErrors } from "../outbox/database";
+import { executorOf, hasAutocommitted, type OutboxDatabase, poolOf, survivePoolErrors } from "../outbox/database";
 import { LocationCheck } from "../outbox/location";
+import { OnDemandPublisher } from "../outbox/on-demand";
 import { RowPublisher } from "../outbox/publishing";
 import { inBackground, Queries } from "../outbox/queries";
+import { RowFinder } from "../outbox/row-finder";
 import { checkKeep, KEEP_MS, newRow } from "../outbox/rows";
 import { Store, Table } from "../outbox/store";
 import { Sweeper } from "../outbox/sweeper";
@@ -45,6 +47,7 @@ export class Outbox {
   readonly createSql: string;
   private readonly store: Store;
   private readonly publisher: RowPublisher;
+  private readonly onDemand: OnDemandPublisher;
   private readonly location: LocationCheck;
 
   /** @internal */
@@ -54,15 +57,17 @@ export class Outbox {
     private readonly table: Table,
     keepMs: number,
   ) {
-    const { transport, publishers, relays, log } = context;
+    const { transport, publishers, relays, unknownJobs, log } = context;
     const queries = new Queries(poolOf(pool), log);
     this.createSql = table.createSql;
     this.store = new Store(table, (sql, values) => queries.run(sql, values));
     this.publisher = new RowPublisher(transport, publishers, keepMs);
+    this.onDemand = new OnDemandPublisher(transport, this.store, this.publisher);
     this.location = new LocationCheck(() => table.locate((sql, values) => queries.runPlain(sql, values)), log);
     survivePoolErrors(pool, log);
     relays.add({ transport, table, queries, publisher: this.publisher });
-    hide(this, "context", "pool", "table", "store", "publisher", "location");
+    unknownJobs.add(new RowFinder(queries, this.store, this.onDemand));
+    hide(this, "context", "pool", "table", "store", "publisher", "onDemand", "location");
   }
 
   /**
@@ -85,8 +90,15 @@ export class Outbox {
     const row = newRow(this.context, call, options.id);
     void this.location.compare(await this.table.insert(execute, row));
     const { topic, id, enqueuedAt } = row;
+    if (hasAutocommitted(transaction) && this.context.log.isFirst("outbox job outside a transaction", topic)) {
+      this.context.log.warn(
+        `Job ${id} of ${topic} was added to the outbox outside a transaction, so no rollback stops it. ` +
+          "If one branch of a Promise.all throws, the others continue after the ROLLBACK. " +
+          "Begin a transaction, and await its calls one after another. This is logged once.",
+      );
+    }
     warnOfOwnId(this.context.log, topic, { id, duplicate: true }); // the calling job's own id is always in use
-    const publish = () => this.publisher.publishCommitted(this.store, { topic, id, enqueuedAt });
+    const publish = () => this.onDemand.publishCommitted({ topic, id, enqueuedAt });
     return new Job(this.context, topic, id, { publish });
   }
 

@@ -8,6 +8,7 @@ import { described, rootCause, type RowPublisher } from "./publishing";
 import { inBackground, type Queries } from "./queries";
 import { epochS } from "./rows";
 import { Store, type Table } from "./store";
+import { StrandedRowCheck } from "./stranded-rows";
 import { Sweeper } from "./sweeper";
 
 export const SWEEP_INTERVAL_MS = 500;
@@ -36,6 +37,7 @@ export class Relay {
   private readonly abandoned = new AbortController();
   private readonly store: Store;
   private readonly sweeper: Sweeper;
+  private readonly strandedRows: StrandedRowCheck;
   private lastQuery: Promise<unknown> = Promise.resolve();
   private readonly sweeps = new Set<Promise<unknown>>();
   /** The topics whose rows have all been checked, or are being checked. */
@@ -56,6 +58,7 @@ export class Relay {
     allowManyListeners(this.stopping.signal);
     this.store = new Store(parts.table, (sql, values) => this.query(sql, values));
     this.sweeper = new Sweeper(parts.transport, this.store, parts.publisher, this.stopping.signal);
+    this.strandedRows = new StrandedRowCheck(this.store, parts.transport.log);
     void inBackground(() => this.sweepRepeatedly());
     this.deleting = inBackground(() => this.deleteRepeatedly());
   }
@@ -109,6 +112,7 @@ export class Relay {
     const unswept = topics.filter((topic) => !this.swept.has(topic));
     await this.check(known, epochS());
     await this.check(unswept, Infinity);
+    if (!this.stopping.signal.aborted) await this.strandedRows.runIfDue(this.topics());
   }
 
   private async check(topics: string[], before: number): Promise<void> {

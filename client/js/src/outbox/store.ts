@@ -6,6 +6,7 @@
  */
 
 import type { Execute } from "./database";
+import { plainRows } from "./results";
 import type { Row } from "./rows";
 
 /** Runs a statement that commits by itself. */
@@ -14,6 +15,13 @@ export type Query = <Result>(sql: string, values: string[]) => Promise<Result[]>
 export interface StoredRow extends Row {
   /** Nobody has published or checked it yet. */
   isNew: boolean;
+  /** It is new, or its topic has refused it. */
+  isUnpublished: boolean;
+}
+
+/** A row's place in the order of its ordering key. */
+export interface KeyedRow extends Pick<Row, "id" | "enqueuedAt"> {
+  key: string | undefined;
 }
 
 /** Where a connection finds the table. `schema` is null if it finds none. */
@@ -23,8 +31,8 @@ export interface Location {
 }
 
 interface ReadRow extends Pick<Row, "id" | "nonce" | "job"> {
-  enqueued: number;
-  checked: number;
+  enqueued: string;
+  checked: string;
   /** The connection's transaction, if it has written anything. */
   transaction: string | null;
 }
@@ -32,6 +40,10 @@ interface ReadRow extends Pick<Row, "id" | "nonce" | "job"> {
 const LOCATION =
   "current_database()::text AS database, (SELECT nspname::text FROM pg_catalog.pg_class own " +
   "JOIN pg_catalog.pg_namespace n ON n.oid = relnamespace WHERE own.oid = to_regclass($1::text)) AS schema";
+/** Publishing a row moves its check into the future. A refusal leaves the check where it is, or sets it to 0. */
+const IS_UNPUBLISHED = "check_at <= enqueued_at";
+/** A member named `key` in compact JSON. It captures the string, with its quotes. */
+const KEY_MEMBER = /"key":("(?:[^"\\]|\\.)*")/;
 const GIVEN = "json_to_recordset($2::text::json) AS given(id text, nonce text, time float8)";
 
 export class Table {
@@ -56,17 +68,17 @@ CREATE INDEX IF NOT EXISTS ${quoted("tableName", `ix_${name}_check_at`)} ON ${th
   }
 
   /** No driver has an event for its commit, so the row is due at once. Returns where it was written. */
-  async insert(transaction: Execute, { topic, id, nonce, job, enqueuedAt }: Row): Promise<Location> {
+  async insert(transaction: Execute, { topic, id, nonce, job, enqueuedAt }: Row): Promise<Location | undefined> {
     const sql =
       `INSERT INTO ${this.name} (topic, id, nonce, job, enqueued_at, check_at) ` +
       `VALUES ($2::text, $3::text, $4::text, $5::text, $6::text::float8, $6::text::float8) RETURNING ${LOCATION}`;
-    const [location] = await transaction<Location>(sql, this.name, topic, id, nonce, job, String(enqueuedAt));
-    if (!location) throw new TypeError("The outbox's query function must run its SQL, and return the rows.");
-    return location;
+    const result = await transaction<Location>(sql, this.name, topic, id, nonce, job, String(enqueuedAt));
+    if (!result[0]) throw new TypeError("The outbox's query function must run its SQL, and return the rows.");
+    return plainRows(result)[0];
   }
 
-  async locate(query: Query): Promise<Location> {
-    return (await query<Location>(`SELECT ${LOCATION}`, [this.name]))[0]!;
+  async locate(query: Query): Promise<Location | undefined> {
+    return (await query<Location>(`SELECT ${LOCATION}`, [this.name]))[0];
   }
 }
 
@@ -96,7 +108,7 @@ export class Store {
   /** The committed rows with these ids, oldest first. */
   async read(topic: string, ids: readonly string[], before: number): Promise<StoredRow[]> {
     const sql =
-      "SELECT own.id, own.nonce, own.job, own.enqueued_at AS enqueued, own.check_at AS checked, " +
+      `SELECT own.id, own.nonce, own.job, ${exact("enqueued_at")} AS enqueued, ${exact("check_at")} AS checked, ` +
       `txid_current_if_assigned()::text AS transaction FROM ${this.joined("*", "OFFSET 0")} ` +
       "WHERE own.check_at <= given.time ORDER BY own.enqueued_at";
     const given = ids.map((id) => ({ id, time: String(before) }));
@@ -105,8 +117,40 @@ export class Store {
       throw new Error("its connection is in a transaction, whose rows may be rolled back. Give sp.outbox() a pool");
     }
     return rows.map(({ id, nonce, job, enqueued, checked }) => {
-      return { topic, id, nonce, job, enqueuedAt: Number(enqueued), isNew: checked === enqueued };
+      const [enqueuedAt, checkAt] = [parseExact(enqueued), parseExact(checked)];
+      return { topic, id, nonce, job, enqueuedAt, isNew: checkAt === enqueuedAt, isUnpublished: checkAt <= enqueuedAt };
     });
+  }
+
+  /**
+   * The unpublished rows of these ordering keys, each up to its own time. It searches the text of each job, because
+   * PostgreSQL cannot parse JSON with a NUL. So it also returns a row that has such a `key` among its arguments.
+   */
+  async unpublishedBefore(topic: string, timeByKey: ReadonlyMap<string, number>): Promise<KeyedRow[]> {
+    if (timeByKey.size === 0) return [];
+    const latest = [...timeByKey.values()].reduce((left, right) => Math.max(left, right));
+    const byEncodedKey = Object.fromEntries(Array.from(timeByKey, ([key, time]) => [JSON.stringify(key), time]));
+    const sql =
+      `SELECT id, ${exact("enqueued_at")} AS enqueued, found[1] AS key FROM ${this.table}, ` +
+      "regexp_matches(job, $2::text, 'g') AS found " +
+      `WHERE topic = $1::text AND ${IS_UNPUBLISHED} AND check_at < $3::text::float8 ` +
+      "AND enqueued_at < ((SELECT $4::text::jsonb) ->> found[1])::float8 ORDER BY enqueued_at";
+    const values = [topic, KEY_MEMBER.source, String(latest), JSON.stringify(byEncodedKey)];
+    const found = await this.query<{ id: string; enqueued: string; key: string }>(sql, values);
+    return found.map(({ id, enqueued, key }) => ({
+      id,
+      enqueuedAt: parseExact(enqueued),
+      key: JSON.parse(key) as string,
+    }));
+  }
+
+  /** For each topic except these, when its oldest unpublished row was enqueued. */
+  async oldestUnpublished(except: readonly string[], before: number): Promise<Map<string, number>> {
+    const sql =
+      `SELECT topic, min(enqueued_at) AS enqueued FROM ${this.table} WHERE check_at <= $1::text::float8 ` +
+      `AND ${IS_UNPUBLISHED} AND topic <> ALL(ARRAY(SELECT json_array_elements_text($2::text::json))) GROUP BY topic`;
+    const rows = await this.query<{ topic: string; enqueued: number }>(sql, [String(before), JSON.stringify(except)]);
+    return new Map(rows.map(({ topic, enqueued }) => [topic, Number(enqueued)]));
   }
 
   /** Sets the time of the next check for each row. */
@@ -144,6 +188,15 @@ export class Store {
     const isLocked = "own.tableoid = locked.relation AND own.ctid = locked.tuple";
     await this.query(`${statement} (${locked}) locked WHERE ${isLocked}`, [topic, JSON.stringify(given)]);
   }
+}
+
+/** Selects the bytes of a time. With `extra_float_digits = 0`, its text lacks the microseconds that order the rows. */
+function exact(column: string): string {
+  return `encode(float8send(${column}), 'hex')`;
+}
+
+function parseExact(hex: string): number {
+  return Buffer.from(hex, "hex").readDoubleBE();
 }
 
 function quoted(option: string, name: string): string {

@@ -1,0 +1,157 @@
+/** Publishes a row before a relay does, because a method of its job needs it. The rows of a key keep their order. */
+
+import { waitAtMost } from "../common/clock";
+import { asSimpulError } from "../common/errors";
+import type { Transport } from "../transport/transport";
+import { Lookup } from "./lookup";
+import { described, type Missing, type RowPublisher } from "./publishing";
+import { epochS, labelOf, nextCheckAt, type Row, storedJob } from "./rows";
+import { SharedBatches } from "./shared-batches";
+import type { KeyedRow, Store } from "./store";
+import { BATCH_SIZE } from "./sweeper";
+
+type Enqueued = Pick<Row, "topic" | "id" | "enqueuedAt">;
+
+/** A request to publish the earlier rows of a row's ordering key. */
+interface Demand extends Missing {
+  /** Whether the row itself is to be published, too. */
+  includesRow: boolean;
+}
+
+interface Outcome {
+  /** The ids that were published, or that never can be. */
+  handled: Set<string>;
+  /** Why the topic has not taken the others. */
+  refusal?: Error;
+  /** For each ordering key, when its oldest refused row was enqueued. */
+  refusedSince: Map<string | undefined, number>;
+}
+
+export class OnDemandPublisher {
+  private readonly reads = new SharedBatches((topic, rows: Enqueued[]) => this.readDue(topic, rows));
+  private readonly updates = new SharedBatches((topic, published: Missing[]) => this.postpone(topic, published));
+  private readonly batches = new SharedBatches((topic, demands: Demand[]) => this.publishBatch(topic, demands));
+
+  constructor(
+    private readonly transport: Transport,
+    private readonly store: Store,
+    private readonly publisher: RowPublisher,
+  ) {}
+
+  /**
+   * For the job that `enqueue` has returned: publishes it if its row has committed, which only the database knows.
+   * Returns whether it has done so. It never rejects: the cluster may have the job anyway.
+   */
+  async publishCommitted(row: Enqueued): Promise<boolean> {
+    let outcome: boolean | Error = new Error("the database or the cluster has not responded in time");
+    const publishing = this.publishIfDue(row).then(
+      (isPublished) => (outcome = isPublished),
+      (error: unknown) => (outcome = new Error(described(error))),
+    );
+    await waitAtMost(this.transport.timeoutMs, publishing);
+    if (typeof outcome === "boolean") return outcome;
+    this.transport.log.warn(`${labelOf(row)} is left to the outbox's relay: ${outcome.message}`);
+    return false;
+  }
+
+  /** Publishes a committed row without displacing another message. Throws if the row must wait. */
+  async publishIfRoom(row: Row): Promise<void> {
+    const [missing] = this.readable([row]);
+    if (!missing) return;
+    const { handled, refusal } = await this.batches.add(row.topic, { ...missing, includesRow: true });
+    if (refusal && !handled.has(row.id)) throw refusal;
+  }
+
+  /** A row that is not due was published by a relay. */
+  private async publishIfDue({ topic, id, enqueuedAt }: Enqueued): Promise<boolean> {
+    const row = (await this.reads.add(topic, { topic, id, enqueuedAt })).get(id);
+    if (!row) return false;
+    const job = storedJob(row);
+    if (job.key) {
+      const { handled, refusal, refusedSince } = await this.batches.add(topic, { row, job, includesRow: false });
+      if (handled.has(id)) return true;
+      if (refusal && (refusedSince.get(job.key) ?? Infinity) < row.enqueuedAt) throw refusal;
+    }
+    if (!(await this.publisher.publishOne({ row, job }))) return false;
+    await this.updates.add(topic, { row, job });
+    return true;
+  }
+
+  /** The due row of each id. If an id has several, the oldest goes first, as in a relay. */
+  private async readDue(topic: string, enqueued: Enqueued[]): Promise<Map<string, Row>> {
+    const byId = new Map<string, Row>();
+    for (let start = 0; start < enqueued.length; start += BATCH_SIZE) {
+      const batch = enqueued.slice(start, start + BATCH_SIZE);
+      const ids = batch.map(({ id }) => id);
+      const before = Math.max(epochS(), ...batch.map(({ enqueuedAt }) => enqueuedAt));
+      const rows = await this.store.read(topic, ids, before);
+      for (const row of rows.toReversed()) byId.set(row.id, row);
+    }
+    return byId;
+  }
+
+  private postpone(topic: string, published: Missing[]): Promise<void> {
+    return this.store.postpone(topic, new Map(published.map(({ row, job }) => [row, nextCheckAt(row, job)])));
+  }
+
+  /** Publishes the rows that these demands need, oldest first, up to the topic's first refusal. */
+  private async publishBatch(topic: string, demands: Demand[]): Promise<Outcome> {
+    const timeByKey = latestByKey(demands);
+    const earlier = await this.store.unpublishedBefore(topic, timeByKey);
+    const demanded = demands.filter(({ includesRow }) => includesRow).map(keyed);
+    const selected = [...earlier, ...demanded].sort((left, right) => left.enqueuedAt - right.enqueuedAt);
+    const demandedIds = new Set(demanded.map(({ id }) => id));
+    const isNeeded = ({ row, job }: Missing) =>
+      job.key ? row.enqueuedAt <= (timeByKey.get(job.key) ?? -Infinity) : demandedIds.has(row.id);
+    const handled = new Set<string>();
+    for (let start = 0; start < selected.length; start += BATCH_SIZE) {
+      const ids = new Set(selected.slice(start, start + BATCH_SIZE).map(({ id }) => id));
+      const rows = await this.store.read(topic, [...ids], Infinity);
+      const missing = this.readable(rows.filter(({ isUnpublished }) => isUnpublished)).filter(isNeeded);
+      const { handled: count, refusal } = await this.publishRows(topic, missing);
+      for (const { row } of missing.slice(0, count)) handled.add(row.id);
+      if (!refusal) continue;
+      const refused = [...missing.slice(count).map(keyed), ...selected.slice(start + BATCH_SIZE)];
+      const refusedSince = new Map(refused.toReversed().map(({ key, enqueuedAt }) => [key, enqueuedAt]));
+      return { handled, refusal, refusedSince };
+    }
+    return { handled, refusedSince: new Map() };
+  }
+
+  private async publishRows(topic: string, missing: Missing[]): Promise<{ handled: number; refusal?: Error }> {
+    if (missing.length === 0) return { handled: 0 };
+    const lookup = new Lookup(this.transport, topic);
+    const outcome = await this.publisher.publishMissing(lookup, missing).catch((error: unknown) => {
+      if (asSimpulError(error).status !== 403) throw error;
+      return this.publisher.publishAll(topic, missing, 0); // the API key may publish, but not read the topic's settings
+    });
+    // The cluster has these jobs. If their rows stay due, a relay publishes them again, which adds nothing.
+    await this.postpone(topic, missing.slice(0, outcome.handled)).catch(() => {});
+    return outcome;
+  }
+
+  /** The rows whose jobs can be parsed. As in a relay, the others are logged, and block nothing. */
+  private readable(rows: Row[]): Missing[] {
+    return rows.flatMap((row) => {
+      try {
+        return [{ row, job: storedJob(row) }];
+      } catch (error) {
+        this.publisher.logBadRow(row, error);
+        return [];
+      }
+    });
+  }
+}
+
+/** For each ordering key, when the newest of these rows was enqueued. */
+function latestByKey(demands: Demand[]): Map<string, number> {
+  const latest = new Map<string, number>();
+  for (const { row, job } of demands) {
+    if (job.key) latest.set(job.key, Math.max(row.enqueuedAt, latest.get(job.key) ?? 0));
+  }
+  return latest;
+}
+
+function keyed({ row, job }: Missing): KeyedRow {
+  return { id: row.id, key: job.key ?? undefined, enqueuedAt: row.enqueuedAt };
+}
