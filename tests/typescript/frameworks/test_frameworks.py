@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 from simpul import JobCancelled, MessageUnknown, Simpul
 
-from tests.harness.databases.postgres import postgres_server
+from tests.harness.databases.postgres import pgbouncer, postgres_server
 from tests.harness.manual_pages import table
 from tests.harness.support import DEADLINE_S, call, free_port, redis_server, shared_cluster, wait_until
 from tests.typescript.frameworks.projects import GUIDE, Project, project
@@ -31,6 +31,12 @@ def url(tmp_path_factory) -> Iterator[str]:
 def sp(url) -> Iterator[Simpul]:
     with Simpul(url) as client:
         yield client
+
+
+@pytest.fixture(scope="class")
+def database_url() -> Iterator[str]:
+    with postgres_server() as server_port, pgbouncer(server_port) as port:
+        yield f"postgresql://postgres@127.0.0.1:{port}/postgres"
 
 
 def is_listening(port: int) -> bool:
@@ -63,10 +69,10 @@ def sign_up(sp: Simpul, port: int, email: str, cookie: str = ""):
 class TestNext:
     @pytest.fixture(scope="class")
     @classmethod
-    def app(cls, url) -> Iterator[Project]:
-        with project("next", url) as app, postgres_server() as port:
+    def app(cls, url, database_url) -> Iterator[Project]:
+        with project("next", url) as app:
             app.add_examples("Next.js")
-            app.variables["DATABASE_URL"] = f"postgresql://postgres@127.0.0.1:{port}/postgres"
+            app.variables["DATABASE_URL"] = database_url
             app.run("node --import tsx migrate.ts")
             yield app
 
@@ -94,6 +100,23 @@ class TestNext:
             second = sign_up(sp, port, "ada")
             assert first.result(DEADLINE_S) == {"text": "welcome sari in id", "cookies": None}
             assert second.result(DEADLINE_S) == {"text": "welcome ada in en", "cookies": None}
+
+    @pytest.mark.usefixtures("build")
+    def test_either_of_two_instances_finds_a_job_right_after_its_commit(self, app, sp) -> None:
+        def result_of(job_id: str, port: int):
+            return call(f"http://127.0.0.1:{port}/signup/result?id={job_id}")
+
+        start, ports = "next start --hostname 127.0.0.1 --port", (free_port(), free_port())
+        with app.start(f"{start} {ports[0]}") as first, app.start(f"{start} {ports[1]}") as second, app.start(WORKER):
+            first.wait_for("Ready")
+            second.wait_for("Ready")
+            sign_up(sp, ports[0], "ada").result(DEADLINE_S)  # the worker has started
+            assert [result_of("absent", port).status for port in ports] == [404, 404]
+            for port in ports * 10:  # the second instance never enqueues
+                job_id = call(f"http://127.0.0.1:{ports[0]}/signup", "POST", {"email": "ada"}).json["id"]
+                response = result_of(job_id, port)
+                assert response.status == 200
+                assert response.json["text"] == "welcome ada in en"
 
     def test_worker_runs_a_queued_job_without_a_request_and_finishes_it_after_sigterm(self, app, sp) -> None:
         job = enqueue_welcome(sp, "slow")
@@ -132,13 +155,15 @@ def test_next_build_warns_of_a_worker_that_a_route_starts(url) -> None:
 class TestNest:
     @pytest.fixture(scope="class")
     @classmethod
-    def app(cls, url) -> Iterator[Project]:
+    def app(cls, url, database_url) -> Iterator[Project]:
         with project("nest", url) as app:
             app.add_examples("NestJS")
-            app.run(f"{TSC} --experimentalDecorators --emitDecoratorMetadata --outDir dist src/main.ts")
+            app.run(f"{TSC} --experimentalDecorators --emitDecoratorMetadata --outDir dist src/main.ts src/migrate.ts")
+            app.variables["DATABASE_URL"] = database_url
+            app.run("node dist/migrate.js")
             yield app
 
-    def test_controller_enqueues_a_job_that_uses_an_injected_provider(self, app, sp) -> None:
+    def test_controller_commits_a_job_that_the_worker_of_another_provider_runs(self, app, sp) -> None:
         port = free_port()
         with app.start("node dist/main.js", PORT=str(port)):
             wait_until(lambda: is_listening(port), "Nest to listen")

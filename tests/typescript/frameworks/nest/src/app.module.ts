@@ -1,17 +1,25 @@
 import { Body, Controller, Module, Post } from "@nestjs/common";
+import { JobClient, JobClientModule } from "./job-client";
 import { MailJobs } from "./mail-jobs";
 import { MailerModule } from "./mailer";
 
 @Controller()
 class SignupController {
-  constructor(private readonly jobs: MailJobs) {}
+  constructor(
+    private readonly client: JobClient,
+    private readonly jobs: MailJobs,
+  ) {}
 
   @Post("signup")
   async signUp(@Body("email") email: string) {
-    const job = await this.jobs.mails.enqueue("welcome", [email]);
+    const connection = await this.client.pool.connect();
+    await connection.query("BEGIN");
+    const job = await this.client.outbox.enqueue(connection, this.jobs.mails.call("welcome", [email]));
+    await connection.query("COMMIT");
+    connection.release();
     return { id: job.id };
   }
 }
 
-@Module({ imports: [MailerModule], controllers: [SignupController], providers: [MailJobs] })
+@Module({ imports: [JobClientModule, MailerModule], controllers: [SignupController], providers: [MailJobs] })
 export class AppModule {}
