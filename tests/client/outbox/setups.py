@@ -127,14 +127,18 @@ _SETUPS = {
     ),
 }
 
-in_every_setup = pytest.mark.parametrize(
-    ("kind", "database", "setup"),
-    [
+
+def _in_setups(*names: str) -> pytest.MarkDecorator:
+    cases = [
         pytest.param(
             kind, database, setup, id=f"{kind.__name__}-{name}", marks=() if name == "sqlite" else pytest.mark.slow
         )
         for name, (database, kinds, setup) in _SETUPS.items()
         for kind in kinds
-    ],
-    indirect=["kind", "database"],
-)
+        if name in names
+    ]
+    return pytest.mark.parametrize(("kind", "database", "setup"), cases, indirect=["kind", "database"])
+
+
+in_every_setup = _in_setups(*_SETUPS)
+also_through_pgbouncer = _in_setups("postgresql", "pgbouncer")

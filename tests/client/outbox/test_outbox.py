@@ -28,7 +28,7 @@ from simpul.outbox.rows import Row
 from simpul.tasks import jobs
 
 from tests.client.outbox.orms import DEFAULTS, AsyncSqlAlchemy, Django, Orm, Setup, SqlAlchemy, opened
-from tests.client.outbox.setups import SERIALIZABLE, in_every_setup
+from tests.client.outbox.setups import SERIALIZABLE, also_through_pgbouncer, in_every_setup
 from tests.harness.support import DEADLINE_S, cluster, eventually, free_port, redis_server, wait_until
 
 pytestmark = pytest.mark.each_value
@@ -103,6 +103,32 @@ def test_job_is_published_at_commit_and_its_row_stays_until_it_ends(sp: Simpul, 
     work_until_empty(sp, orm)
     assert ran == [value]
     assert sp.job(note.topic, job_id).result(wait=0) == value  # kept, although the task has no `keep`
+
+
+@also_through_pgbouncer
+def test_another_client_awaits_a_job_right_after_its_commit_and_its_key_keeps_its_order(
+    sp: Simpul, orm: Orm, note: Any, ran: list
+) -> None:
+    steps = ["reserve", "charge", "ship"]
+    with sp.running_workers(), Simpul(sp._nodes.urls) as other:
+        *_, ship = orm.commit(*(note.options(key="order-7").call(step) for step in steps))
+        assert other.job(note.topic, ship).result(wait=DEADLINE_S) == "ship"
+    assert ran == steps
+
+
+@also_through_pgbouncer
+def test_committed_job_runs_on_a_worker_whose_client_has_no_outbox(
+    sp: Simpul, orm: Orm, name: Callable[[], str]
+) -> None:
+    with Simpul(sp._nodes.urls) as other:
+
+        @other.task(name())
+        def send_mail() -> str:
+            return "sent"
+
+        (job_id,) = orm.commit(send_mail.call())
+        with other.running_workers():
+            assert other.job(send_mail.topic, job_id).result(wait=DEADLINE_S) == "sent"
 
 
 @once
