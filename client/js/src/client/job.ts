@@ -4,6 +4,7 @@ import type { Answer, Schemas } from "../common/api";
 import { now } from "../common/clock";
 import { asSimpulError, clientClosed, explainOldNodes, JobFailed, SimpulError } from "../common/errors";
 import { isSimple, snapshot } from "../common/json";
+import { warnOfStreamArgument } from "../common/mistaken-arguments";
 import { newRequestId } from "../common/names";
 import { checkOptions } from "../common/options";
 import { shortWait, unlessAborted, type Wait } from "../outbox/unknown-jobs";
@@ -82,7 +83,12 @@ export class Job<Result = unknown> {
    * What the job emits, in order, until it ends. After the last item, it throws what `result` throws for a job that is
    * not done. Iterate with `for await`.
    */
-  async *stream<Value = unknown>(options: StreamOptions = {}): AsyncGenerator<StreamItem<Value>, void> {
+  stream<Value = unknown>(options: StreamOptions = {}): AsyncGenerator<StreamItem<Value>, void> {
+    warnOfStreamArgument(this.#context.log, options); // a generator would run only once it is iterated
+    return this.#readStream<Value>(options);
+  }
+
+  async *#readStream<Value>(options: StreamOptions): AsyncGenerator<StreamItem<Value>, void> {
     checkOptions(options, ["after", "signal"]);
     const { signal } = options;
     const { transport, workerChecks } = this.#context;
