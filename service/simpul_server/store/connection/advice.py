@@ -11,8 +11,8 @@ _APPENDONLY_PAGE = "docs/operate/redis.md#turn-on-the-append-only-file"
 
 ENABLE_AOF = (
     f"On every server, run `CONFIG SET appendonly yes`, wait until {_REWRITE_ENDED}, and only then put "
-    "`appendonly yes` into its configuration. In another order, Redis restarts empty. All programs' writes then need "
-    f"disk space. See {_APPENDONLY_PAGE}"
+    "`appendonly yes` into its configuration. In another order, Redis restarts empty. The file needs disk space for "
+    f"all programs' data. See {_APPENDONLY_PAGE}"
 )
 AWAIT_FIRST_REWRITE = f"Do not restart Redis or edit its configuration until {_REWRITE_ENDED}. See {_APPENDONLY_PAGE}"
 FSYNC_ALWAYS = (
@@ -36,4 +36,6 @@ SET_MAXMEMORY = (
     "Set it above current use on every server, with room to grow: the limit applies to other programs too. "
     "See docs/operate/redis.md#set-a-memory-limit"
 )
-RAISE_REPLICA_MEMORY = "Set the primary's maxmemory on every server. See docs/operate/redis.md#set-a-memory-limit"
+RAISE_REPLICA_MEMORY = (
+    "Set the same maxmemory on every server, above current use. See docs/operate/redis.md#set-a-memory-limit"
+)
