@@ -4,7 +4,9 @@ import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 import { inspect } from "node:util";
 
-import { client } from "./helpers.mjs";
+import { client, durable, HANG_MS, internals } from "./helpers.mjs";
+
+internals("steps/run").BRIEF_WAIT_MS = HANG_MS; // a slow node would cause gaps
 
 const MISREAD = [30, 0.5, -1, 30n, "30", "5m", "false", "0", "No", " off", () => false, { minutes: 5 }];
 const MEANT = [true, 1, "true", "1", "yes", "no-cache", ["changed"], false, 0, "", null, undefined];
@@ -73,3 +75,25 @@ test("getOrPut ignores options after its function with a warning", async (t) => 
   assert.equal(await sp.cache.getOrPut("late options", {}, assert.fail, { refresh: true }), "old");
   assertWarnings(log, /^getOrPut ignores/);
 });
+
+test("stream warns of a listener and of a signal in place of its options", (t) => {
+  const { sp, log } = client(t);
+  const { signal } = new AbortController();
+  for (const options of [undefined, { signal }, assert.fail, signal, signal]) sp.job("a", "j").stream(options);
+  assertWarnings(log, /^stream calls no listener/, /^stream ignores a signal/);
+});
+
+for (const [what, extra, warnings] of [
+  ["an event's text", ["Hello"], [/^emit ignores/]],
+  ["an event's object", [{ text: "Hello" }], [/^emit ignores/]],
+  ["the arguments of forEach", [0, ["token"]], []],
+  ["an SDK's text so far", ["the token"], []],
+]) {
+  test(`emit ignores ${what} after its value, with ${warnings.length} warnings`, async (t) => {
+    const { job, log } = await durable(t, ({ emit }) => emit("token", ...extra));
+    const values = [];
+    for await (const { kind, value } of job.stream()) if (kind === "value") values.push(value);
+    assert.deepEqual(values, ["token"]);
+    assertWarnings(log, ...warnings);
+  });
+}
