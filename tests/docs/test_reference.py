@@ -137,6 +137,7 @@ OTHER_WORDS = {
     "total_commands_processed",  # a field of INFO
     "used_memory_lua",  # a field of INFO
     "tool_calls",  # of OpenAI
+    "key_strict_fifo",  # of pg-boss
     "remove_keys",  # defined in an example of shared-redis.md
     "wait_queue",  # a group of keys in lua/keys.toml
     "ignore_maxmemory",  # a function of lua/lib/memory.lua
