@@ -144,6 +144,8 @@ def _argument_source(argument: Argument, script: LuaScript, given: Collection[st
     if name in given:
         is_number = bool(argument.default)  # for a text, 0 is a value
         return _ArgumentSource(name, has_value=name if is_number else f"{name} or {name} == 0")
+    if name == "latest_ms":  # the guard against clock jumps, which every call needs
+        return _ArgumentSource(_IMPLICIT_ARGUMENTS[name], has_value="True")
     if _is_implicit(argument, script):
         return _ArgumentSource(_IMPLICIT_ARGUMENTS[name], has_value="_request.fingerprint")
     # Only the script of another release has this argument.
