@@ -11100,10 +11100,10 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
         '503':
-          description: 'Refused: `not_committed`, `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`,
-            `store_busy`, `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`,
-            `store_unsettled`, `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`,
-            `script_absent`, `clock_ahead`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          description: 'Refused: `not_committed`, `script_set_too_large`, `connections_full`, `buffers_full`, `keys_unconfirmed`,
+            `store_unavailable`, `store_busy`, `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`,
+            `store_disk_failed`, `store_unsettled`, `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`,
+            `node_moved`, `cluster_foreign`, `script_absent`, `clock_ahead`, `fence_missing`, `fence_stale`, `generation_delayed`.'
           content:
             application/problem+json:
               schema:
@@ -13199,11 +13199,11 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
         '503':
-          description: 'Refused: `no_delegation`, `locks_held_back`, `keys_unconfirmed`, `node_disk_changed`, `connections_full`,
-            `buffers_full`, `store_unavailable`, `store_busy`, `store_loading`, `store_out_of_memory`, `store_read_only`,
-            `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`, `store_refused`, `store_rights_missing`, `store_unblessed`,
-            `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`, `clock_ahead`, `fence_missing`, `fence_stale`,
-            `generation_delayed`.'
+          description: 'Refused: `no_delegation`, `locks_held_back`, `keys_unconfirmed`, `node_disk_changed`, `script_set_too_large`,
+            `connections_full`, `buffers_full`, `store_unavailable`, `store_busy`, `store_loading`, `store_out_of_memory`,
+            `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`, `store_refused`, `store_rights_missing`,
+            `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`, `clock_ahead`, `fence_missing`,
+            `fence_stale`, `generation_delayed`.'
           content:
             application/problem+json:
               schema:

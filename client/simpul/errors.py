@@ -1131,6 +1131,16 @@ class ScriptSetInvalid(SimpulError):
     reason: str
 
 
+class ScriptSetTooLarge(SimpulError):
+    """Script set too large."""
+
+    code = "script_set_too_large"
+    status = 503
+    retry = "later"
+    version: int
+    reason: str
+
+
 class ScriptSetNotLoaded(SimpulError):
     """Script set not loaded on every node."""
 
@@ -1337,6 +1347,7 @@ BY_CODE: dict[str, type[SimpulError]] = {
     "script_set_not_installed": ScriptSetNotInstalled,
     "script_set_first": ScriptSetFirst,
     "script_set_invalid": ScriptSetInvalid,
+    "script_set_too_large": ScriptSetTooLarge,
     "script_set_not_loaded": ScriptSetNotLoaded,
     "script_set_strands_data": ScriptSetStrandsData,
     "script_set_moved": ScriptSetMoved,

@@ -10,7 +10,14 @@ from simpul_server.cluster.data_losses import DataLoss, recent_losses
 from simpul_server.cluster.faults import detail_and_action, exclusion_of
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.status.node_health import ProbedHealth
-from simpul_server.error_registry import KeysUnconfirmed, LocksHeldBack, NodeDiskChanged, NoDelegation, StoreUnavailable
+from simpul_server.error_registry import (
+    KeysUnconfirmed,
+    LocksHeldBack,
+    NodeDiskChanged,
+    NoDelegation,
+    ScriptSetTooLarge,
+    StoreUnavailable,
+)
 from simpul_server.errors import SimpulError
 from simpul_server.store.connection.subscriber import Subscriber
 from simpul_server.store.topology.primaries import Primaries
@@ -59,7 +66,7 @@ class Ready(msgspec.Struct, omit_defaults=True):
     "/readyz",
     name="getReadiness",
     needs=FOR_EVERYBODY,
-    errors=(NoDelegation, LocksHeldBack, KeysUnconfirmed, NodeDiskChanged),
+    errors=(NoDelegation, LocksHeldBack, KeysUnconfirmed, NodeDiskChanged, ScriptSetTooLarge),
     example=Ready(True, "n1", "valkey 9.1.0 master 0f3c", ReadyPart(True), ReadyPart(True), ReadyPart(True)),
 )
 async def readyz(

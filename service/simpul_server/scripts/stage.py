@@ -12,7 +12,7 @@ from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
 from simpul_server.cluster.fields import DECISION_ERRORS, RequestId, Short
 from simpul_server.decisions.authority import Authority
-from simpul_server.error_registry import FieldInvalid, FieldMissing, ScriptSetNotInstalled
+from simpul_server.error_registry import FieldInvalid, FieldMissing, ScriptSetNotInstalled, ScriptSetTooLarge
 from simpul_server.scripts.fields import DECIDED_EXAMPLE, ScriptSetNamed
 from simpul_server.store.lua_build import bundle
 
@@ -34,7 +34,7 @@ class StageRequest(msgspec.Struct, forbid_unknown_fields=True):
     name="stageScripts",
     memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
-    errors=(*DECISION_ERRORS, ScriptSetNotInstalled),
+    errors=(*DECISION_ERRORS, ScriptSetNotInstalled, ScriptSetTooLarge),
     examples=(Example({"version": "3f0c9a1b2d4e"}, DECIDED_EXAMPLE),),
 )
 async def stage(authority: Authority, request: StageRequest, caller: Caller) -> ScriptSetNamed:

@@ -25,7 +25,13 @@ from simpul_server.decisions.node.reports import Answer, Refusal, Report, encode
 from simpul_server.decisions.replicated.commands import AssignPartitions, refused
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.rules.owners import owners_among
-from simpul_server.error_registry import NotCommitted, OutcomeUnknown, RaftMessageInvalid, StoreUnavailable
+from simpul_server.error_registry import (
+    NotCommitted,
+    OutcomeUnknown,
+    RaftMessageInvalid,
+    ScriptSetTooLarge,
+    StoreUnavailable,
+)
 from simpul_server.errors import SimpulError
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.runner import Runner
@@ -254,6 +260,9 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             await self._suspensions.settle(self._is_in_term)
             await self._forget_longer_delegations()
             await self._step_down_without_redis(is_outvoted=False)
+        except ScriptSetTooLarge as error:
+            refusal = error
+            self._logged_description = error.detail  # the rollout has logged it, and Redis is not the cause
         except Foreign as error:
             foreign_cluster, description = error.cluster_id, str(error)
         except Disputed as error:

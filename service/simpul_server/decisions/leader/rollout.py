@@ -3,15 +3,22 @@
 from __future__ import annotations
 
 import logging
+from contextlib import suppress
 from itertools import pairwise
 
 from simpul_server.decisions.decide import Decisions
 from simpul_server.decisions.leader.node_status import NodeStatuses
+from simpul_server.decisions.node.stored_sets import packed_for_log
 from simpul_server.decisions.replicated.commands import ActivateScripts, StageScripts, digest
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.rules.script_sets import MIGRATED_LAYOUT
-from simpul_server.error_registry import RequestIdReused, ScriptSetFirst, ScriptSetNotLoaded, ScriptSetUnknown
-from simpul_server.store.lua_build import bundle
+from simpul_server.error_registry import (
+    RequestIdReused,
+    ScriptSetFirst,
+    ScriptSetNotLoaded,
+    ScriptSetTooLarge,
+    ScriptSetUnknown,
+)
 from simpul_server.store.lua_build.bundle import ScriptSet
 
 log = logging.getLogger("simpul.decisions")
@@ -36,6 +43,7 @@ class Rollout:
         self._shipped = shipped
         self._is_automatic = is_automatic
         self._has_reminded = False
+        self._too_large: ScriptSetTooLarge | None = None
 
     async def settle(self) -> None:
         """Activate the first scripts of a new cluster, or of one whose data must be migrated. If automatic
@@ -47,9 +55,10 @@ class Rollout:
             await self._stage()
             await self._activate(version, is_first=True)
         elif self._is_automatic and state.script_set != version and self._all_ship(version):
-            await self._stage()
-            if not self._why_not(version):
-                await self._activate(version)
+            with suppress(ScriptSetTooLarge):  # it is logged, and the cluster keeps working with its active set
+                await self._stage()
+                if not self._why_not(version):
+                    await self._activate(version)
         elif not self._has_reminded and version not in state.activations and self._all_ship(version):
             self._has_reminded = True
             log.warning(
@@ -106,7 +115,17 @@ class Rollout:
 
     async def _stage(self) -> None:
         if self._shipped.version not in self._machine.state.script_sets:
-            await self._decisions.propose(StageScripts(self._shipped.version, bundle.pack(self._shipped)))
+            await self._decisions.propose(StageScripts(self._shipped.version, self._pack()))
+
+    def _pack(self) -> bytes:
+        """Packs the shipped set. A failure is remembered, because every attempt blocks the leader."""
+        if self._too_large is None:
+            try:
+                return packed_for_log(self._shipped)
+            except ScriptSetTooLarge as error:
+                self._too_large = error
+                log.warning("%s %s", error.detail, error.action)
+        raise self._too_large.with_traceback(None)
 
     async def _activate(
         self, version: str, request_id: str | None = None, *, by: str = "", is_first: bool = False

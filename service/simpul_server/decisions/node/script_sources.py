@@ -7,9 +7,10 @@ from its own installation, or from a node that has them. So nobody can make Redi
 import asyncio
 
 from simpul_server.decisions.decide import REQUEST_BYTES_MAX, Decisions
+from simpul_server.decisions.node.stored_sets import packed_for_log
 from simpul_server.decisions.replicated.commands import StageScripts
 from simpul_server.decisions.replicated.machine import DecisionMachine
-from simpul_server.error_registry import ScriptSetNotInstalled
+from simpul_server.error_registry import ScriptSetNotInstalled, ScriptSetTooLarge
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.peers.connection import request_once
 from simpul_server.raft.peers.network import Network
@@ -29,7 +30,7 @@ class ScriptSources:
         self._network = network
 
     async def stage(self, version: str, request_id: str | None, *, by: str) -> None:
-        """Make a script set known to the cluster. Raises ScriptSetNotInstalled."""
+        """Make a script set known to the cluster. Raises ScriptSetNotInstalled or ScriptSetTooLarge."""
         if version in self._machine.state.script_sets:
             return
         packed = self._own(version)
@@ -45,13 +46,15 @@ class ScriptSources:
         return self._own(body.decode("ascii", "replace"))
 
     def _own(self, version: str) -> bytes:
-        return bundle.pack(self._shipped) if version == self._shipped.version else b""
+        return packed_for_log(self._shipped) if version == self._shipped.version else b""
 
     async def _ask(self, node: NodeId, version: str) -> bytes:
         asked = version.encode()
         response = await request_once(
             self._network, node, PATH, asked, DEADLINE_S, response_bytes_max=REQUEST_BYTES_MAX
         )
+        if response is not None and response.refusal == ScriptSetTooLarge.code:
+            raise ScriptSetTooLarge(version=version, reason=f"{node} cannot pack it. Stage it there to see its size")
         if response is None or response.refusal or not response.body:
             return b""
         try:

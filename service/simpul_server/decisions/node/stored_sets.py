@@ -3,10 +3,18 @@
 from dataclasses import replace
 
 from simpul_server.decisions.replicated.state import StoredSet
-from simpul_server.error_registry import StoreUnavailable
+from simpul_server.error_registry import ScriptSetTooLarge, StoreUnavailable
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import ScriptSet
 from simpul_server.store.lua_build.lua_header import BundleError
+
+
+def packed_for_log(script_set: ScriptSet) -> bytes:
+    """The set as the log stores it. Raises ScriptSetTooLarge."""
+    try:
+        return bundle.pack(script_set)
+    except BundleError as error:
+        raise ScriptSetTooLarge(version=script_set.version, reason=str(error)) from None
 
 
 def usable_set(version: str, stored: StoredSet) -> ScriptSet | str:

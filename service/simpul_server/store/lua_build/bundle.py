@@ -30,7 +30,10 @@ from simpul_server.store.lua_build.lua_header import (
 from simpul_server.store.lua_build.lua_modules import Resolved, file_of
 from simpul_server.store.lua_build.lua_replies import check_replies
 from simpul_server.store.lua_build.lua_text import TEXT_OR_COMMENT, statements, without_texts
+from simpul_server.store.lua_build.shared_lines import SOURCE_CHARS_MAX, SharedLines, restore_sources, share_lines
 
+PACKED_BYTES_MAX = 511 << 10
+"""Maximum size of a packed script set. With the rest of its command, it must fit into a log entry of 512 KiB."""
 UNPACKED_BYTES_MAX = 4 << 20
 """Maximum size of an unpacked script set. A set that claims to be larger is not one of ours."""
 _TABLES = {"KEYS", "ARGV", "FIRST"}
@@ -168,17 +171,46 @@ def _layouts(path: Path) -> tuple[int, tuple[int, ...]]:
 
 
 class _Packed(msgspec.Struct, array_like=True):
+    """A set has either `scripts` with whole sources, or `headers` without sources and `shared_lines`.
+
+    Nodes up to 0.14.0 know only the first form. They keep a set of the second in their log, and prevent its activation.
+    """
+
     layout: int
     reads: tuple[int, ...]
     scripts: list[LuaScript]
+    headers: list[LuaScript] = []
+    shared_lines: SharedLines | None = None
 
 
 def pack(script_set: ScriptSet) -> bytes:
-    """The set in the form for the Raft log, with everything that is needed to run and to call it."""
+    """The set in the form for the Raft log, with everything that is needed to run and to call it.
+
+    Sources stay whole for as long as they fit, so that older nodes can run them. Raises BundleError if the set is too
+    large for both forms.
+    """
     if _prebuilt is not None and script_set is _prebuilt.script_set:
         return _prebuilt.packed
-    packed = _Packed(script_set.layout, script_set.reads, _similar_adjacent(script_set.scripts))
-    return zlib.compress(msgspec.msgpack.encode(packed), _ZLIB_LEVEL)
+    try:
+        return _compress((script_set.layout, script_set.reads, _similar_adjacent(script_set.scripts)))
+    except BundleError:
+        sources = [script.source for script in script_set.scripts.values()]
+        _check_size(sum(len(source) + 1 for source in sources), SOURCE_CHARS_MAX, "characters of Lua")
+        headers = [replace(script, source="") for script in script_set.scripts.values()]
+        return _compress(_Packed(script_set.layout, script_set.reads, [], headers, share_lines(sources)))
+
+
+def _compress(contents: object) -> bytes:
+    encoded = msgspec.msgpack.encode(contents)
+    _check_size(len(encoded), UNPACKED_BYTES_MAX, "bytes before compression")
+    packed = zlib.compress(encoded, _ZLIB_LEVEL)
+    _check_size(len(packed), PACKED_BYTES_MAX, "bytes when it is packed")
+    return packed
+
+
+def _check_size(size: int, limit: int, unit: str) -> None:
+    if size > limit:
+        raise BundleError(f"the set has {size:,} {unit}, and the limit is {limit:,}")
 
 
 def _similar_adjacent(scripts: dict[str, LuaScript]) -> list[LuaScript]:
@@ -208,13 +240,23 @@ def unpack(data: bytes) -> ScriptSet:
         found = msgspec.msgpack.decode(decompressor.decompress(data, UNPACKED_BYTES_MAX), type=_Packed)
     except (zlib.error, msgspec.DecodeError) as error:
         raise BundleError(f"not a packed script set: {error}") from None
-    if not decompressor.eof or not found.scripts or found.layout not in found.reads:
+    scripts = _scripts_in(found)
+    if not decompressor.eof or not scripts or found.layout not in found.reads:
         raise BundleError("not a packed script set: cut short, too large, empty, or of a layout it cannot read")
-    for script in found.scripts:
+    for script in scripts:
         if script.sha != _sha_of(script.source):
             raise BundleError(f"{script.name}: the source does not have the hash {script.sha}")
-    by_name = {script.name: script for script in found.scripts}
+    by_name = {script.name: script for script in scripts}
     return _set_of(dict(sorted(by_name.items())), found.layout, found.reads)
+
+
+def _scripts_in(packed: _Packed) -> list[LuaScript]:
+    if packed.shared_lines is None:
+        return packed.scripts
+    if len(packed.shared_lines.jumps) != len(packed.headers):
+        raise BundleError("not a packed script set: a source is missing")
+    sources = restore_sources(packed.shared_lines)
+    return [replace(header, source=source) for header, source in zip(packed.headers, sources, strict=True)]
 
 
 def _sha_of(source: str) -> str:

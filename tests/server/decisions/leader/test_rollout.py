@@ -17,6 +17,7 @@ from simpul_server.error_registry import (
 )
 from simpul_server.store.lua_build.bundle import pack
 from tests.harness.in_process.fenced_redis import Log
+from tests.harness.in_process.large_script_set import grown_set
 from tests.harness.in_process.small_script_set import small_set
 
 A, B = "http://a", "http://b"
@@ -143,3 +144,14 @@ async def test_first_script_set_cannot_be_rolled_back() -> None:
         with pytest.raises(ScriptSetFirst):
             await leader.rollout.go_back()
         await leader.rollout.settle()
+
+
+async def test_set_too_large_for_automatic_activation_is_logged_once_and_stops_no_pass(caplog):
+    leader, too_large = Leader(), grown_set(400_000)
+    await leader.rollout.settle()
+    rollout = leader.upgraded(too_large, is_automatic=True)
+    for node in (A, B, B):
+        leader.receive_report(node, too_large)
+        await rollout.settle()
+    assert leader.active == OLD.version
+    assert caplog.text.count("bytes when it is packed") == 1

@@ -36,6 +36,8 @@ def test_shipped_set_is_small_enough_for_nodes_of_0_7_0() -> None:
     rest_of_the_decision_bytes = 1024
     assert len(packed) + rest_of_the_decision_bytes <= min(REQUEST_BYTES_MAX, 512 << 10)
     assert len(zlib.decompress(packed)) <= min(UNPACKED_BYTES_MAX, 4 << 20)
+    whole_scripts = msgspec.msgpack.decode(zlib.decompress(packed))[2]
+    assert whole_scripts, "0.14.0 cannot run a set with shared lines: move long comments into modules"
 
 
 def test_packed_order_is_smaller_than_the_order_of_names() -> None:
@@ -82,7 +84,8 @@ def test_a_set_without_scripts_or_that_cannot_read_what_it_writes_is_refused(cha
 
 
 def test_decompression_bomb_is_refused_before_it_is_expanded() -> None:
-    packed = pack(replace(shipped(), scripts={"cache.put": replace(PUT, source=" " * (16 * UNPACKED_BYTES_MAX))}))
+    scripts = [replace(PUT, source=" " * (16 * UNPACKED_BYTES_MAX))]
+    packed = zlib.compress(msgspec.msgpack.encode([shipped().layout, shipped().reads, scripts]))
     assert len(packed) < REQUEST_BYTES_MAX, "it would fit into the log"
     tracemalloc.start()
     try:
