@@ -8,6 +8,11 @@ from collections.abc import Mapping
 from simpul_server.store.connection.incarnation import fields_of
 from simpul_server.store.connection.redis_permissions import Send
 
+_AUTOMATIC_REWRITE_BYTES = 64 << 20
+"""The default of `auto-aof-rewrite-min-size`."""
+_AUTOMATIC_REWRITE_S_MAX = 5
+"""A generous time for rewriting a file of that size."""
+
 
 async def is_aof_incomplete(send: Send, info: Mapping[str, str]) -> bool:
     """Whether that rewrite is scheduled or running, or has failed. Raises the errors of `send`."""
@@ -17,8 +22,10 @@ async def is_aof_incomplete(send: Send, info: Mapping[str, str]) -> bool:
         return False
     if info.get("aof_current_size") == "0":
         return True
-    # A server that started empty with `appendonly yes` has no base size either, although its file is complete. Since
-    # Redis 7, only the commands that it has run distinguish its first routine rewrite.
+    # A server that started empty with `appendonly yes` has no base size either, although its file is complete. Its
+    # first routine rewrite is recognized by the size of the file, or else by the commands that the server has run.
+    if not has_failed and _is_automatic_rewrite(info):
+        return False
     reply = await send("INFO", "commandstats")
     stats = fields_of(reply) if isinstance(reply, bytes) else {}
     if "cmdstat_info" not in stats:
@@ -26,6 +33,18 @@ async def is_aof_incomplete(send: Send, info: Mapping[str, str]) -> bool:
     rewrites = max(int(info.get("aof_rewrites") or 0), 1)
     were_all_requested = _successful_calls(stats, "bgrewriteaof") >= rewrites
     return _successful_calls(stats, "config|set") > 0 and not were_all_requested
+
+
+def _is_automatic_rewrite(info: Mapping[str, str]) -> bool:
+    """Whether a server that started empty has just begun to rewrite a file that is large enough to trigger that.
+
+    A file that was just turned on has only the writes since the rewrite began, so it is rarely that large so soon.
+    """
+    return (
+        info.get("rdb_last_load_keys_loaded") == "0"
+        and int(info.get("aof_current_size") or 0) > _AUTOMATIC_REWRITE_BYTES
+        and 0 <= int(info.get("aof_current_rewrite_time_sec") or -1) <= _AUTOMATIC_REWRITE_S_MAX
+    )
 
 
 def _successful_calls(stats: Mapping[str, str], command: str) -> int:
