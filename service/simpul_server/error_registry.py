@@ -1383,7 +1383,7 @@ class StoreDiskFailed(SimpulError):
         'Writes are refused because Redis is not saving them to disk. Nothing was changed.'
     )
     action = (
-        'Free space on the disk of Redis, or repair it; the Redis log says what failed. With SIMPUL_DURABILITY=fsync, appendfsync must be always or everysec. Writes resume once Redis saves again.'
+        'Free space on the disk of Redis, or repair it; the Redis log says what failed. If it was a snapshot, run `BGSAVE` afterwards. With SIMPUL_DURABILITY=fsync, appendfsync must be always or everysec, and the first rewrite of the append-only file must have ended. Writes resume once Redis saves again.'
     )
     retry = "later"
 

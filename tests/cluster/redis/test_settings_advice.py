@@ -185,6 +185,22 @@ def test_check_says_that_redis_is_loading(tmp_path: Path, flavour: str, scheme: 
         assert "Retry-After" not in output
 
 
+def test_disk_error_followed_as_printed_ends_after_a_failed_snapshot(tmp_path: Path) -> None:
+    """Redis repeats a failed BGSAVE only at its next save point, which is an hour away."""
+    with used_redis(tmp_path) as (primary, _):
+        snapshot = primary.folder / "dump.rdb"
+        snapshot.unlink()
+        snapshot.mkdir()
+        ask(primary, "BGSAVE")
+        wait_for_persistence(primary, "rdb_last_bgsave_status:err")
+        exit_code, output = checked(primary.url)
+        assert exit_code == 1
+        snapshot.rmdir()
+        (command,) = re.findall(r"`([^`]+)`", output)
+        ask(primary, command)
+        wait_until(lambda: checked(primary.url)[0] == 0, "Redis to accept writes")
+
+
 def test_replica_announce_warning_followed_as_printed_ends(tmp_path: Path) -> None:
     with used_redis(tmp_path) as (primary, replica):
         ask(replica, "CONFIG", "SET", "replica-announce-port", primary.port)
