@@ -29,8 +29,8 @@ ALLOW_WAIT = (
 )
 STOP_EVICTION = (
     "Set maxmemory-policy noeviction on every server: see docs/operate/redis.md#turn-off-eviction. A full Redis then "
-    "refuses the writes of other programs too, and publishes stay refused. So if one uses it as a cache, move Simpul "
-    "instead: see docs/operate/shared-redis.md#move-to-a-redis-of-its-own"
+    "refuses the writes of other programs too, and still refuses publishes. If another program uses it as a cache, "
+    "move Simpul instead: see docs/operate/shared-redis.md#move-to-a-redis-of-its-own"
 )
 SET_MAXMEMORY = (
     "Set it above current use on every server, with room to grow: the limit applies to other programs too. "

@@ -130,8 +130,8 @@ def _obstacle_behind_one_address(replica: MissingReplica, now_s: float) -> Obsta
     if replica.promoted_at_s > now_s - (PROMOTED_S if replica.has_exited else ADDRESS_MOVE_S):
         return Obstacle(
             f"it has become a primary, and the address in REDIS_URL has {ADDRESS_MOVE_S:g} s to move to it. If you "
-            "have detached it by hand, stop that server. Next time, set its replica-priority to 0 first, and wait "
-            "until it has left the set",
+            "have detached it by hand, stop that server, unless other programs use it. Next time, set its "
+            "replica-priority to 0 first, and wait until it has left the set",
             excuses_renewals=replica.promoted_at_s <= now_s - EXCUSED_AFTER_S,
         )
     if replica.has_exited:
