@@ -1,4 +1,4 @@
-"""Delay lines: TCP relays on loopback that behave like a long link, for tests and for the benchmarks in `loadtest/`.
+"""Delay lines: TCP relays on loopback that behave like a long link.
 
     with DelayLines(round_trip_ms=80) as lines:
         client = Simpul(lines.to(node.port).url)
@@ -8,7 +8,8 @@ a chunk also waits for the delay of the chunk before it. A new connection costs 
 of TCP does. Unlike on a real link, `connect` itself returns at once, and a closed target port shows as a connection
 that ends. Bandwidth is unlimited, and nothing is lost.
 
-The lines run on a thread of the caller's process, so a benchmark should run its clients in another process.
+The lines run on a thread of the caller's process, and their timers are too coarse for a delay of a few milliseconds.
+So the benchmarks have their own, in `loadtest/relay.py`.
 """
 
 from __future__ import annotations
