@@ -96,6 +96,13 @@ class Stage(ExitStack):
         except Missing as missing:
             self.notes.append(f"Left out: {missing}.")
 
+    @contextmanager
+    def part(self) -> Iterator["Stage"]:
+        """A stage whose processes stop with the block, so that they take no time from later rows. Its notes stay."""
+        with Stage(self.options) as part:
+            yield part
+        self.notes += [note for note in part.notes if note not in self.notes]
+
     def folder(self) -> Path:
         return Path(tempfile.mkdtemp(dir=self._root))
 

@@ -24,6 +24,7 @@ from typing import Any
 from redis.asyncio import Redis
 from simpul import AsyncSimpul
 
+from loadtest.links import Link, Links, port_through
 from loadtest.programs.async_tasks import CONCURRENCY, STEPS, tasks_of
 from loadtest.programs.lock_blocks import handler
 from loadtest.rounds import figure, ratio, table
@@ -111,13 +112,14 @@ def rows(stage: Stage, run: Callable[[Any], Any]) -> Iterator[Row]:
         run(clients.aclose())
 
 
-def launch_dbos(stage: Stage) -> ModuleType:
+def launch_dbos(stage: Stage, links: Links | None = None) -> ModuleType:
     """Returns the module with its workflows."""
     require_library("dbos", "dbos")
     if not shutil.which("initdb") and not any(Path("/usr/lib/postgresql").glob("*/bin/initdb")):
         raise Missing("PostgreSQL", "apt-get install postgresql")
     workflows = import_module("loadtest.peers.dbos_workflow")
-    stage.enter_context(workflows.launched(stage.enter_context(postgres_server())))
+    port = port_through(links, Link.CLIENT, stage.enter_context(postgres_server()))
+    stage.enter_context(workflows.launched(port))
     return workflows
 
 

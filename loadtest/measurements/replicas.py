@@ -21,9 +21,8 @@ def one_caller(node: NodeProcess, messages: int) -> float:
 
 
 def measure(stage: Stage) -> Iterator[str]:
-    with Stage(stage.options) as first:  # its servers stop before the second table
+    with stage.part() as first:
         yield from replicated_program.measure(first)
-    stage.notes += first.notes
     yield from durability_settings(stage)
 
 

@@ -17,7 +17,15 @@ MODULES = ROOT / "build" / "peers" / "node_modules"
 
 
 def start(stage: Stage, program: str, library: str, works: Iterable[str]) -> Works:
-    port = _start_simpul(stage) if library == "Simpul" else _start_peer(stage, library)
+    """Starts the program and its servers. Raises Missing."""
+    require(library)
+    redis = stage.redis()
+    server = stage.node(redis) if library == "Simpul" else redis
+    return connect(stage, program, library, works, server.port)
+
+
+def connect(stage: Stage, program: str, library: str, works: Iterable[str], port: int) -> Works:
+    """Starts the program as a client of the server at this port."""
     command = ("node", str(Path(__file__).with_name(program)), library.lower(), str(port))
     client = stage.start(*command, env={"NODE_PATH": str(MODULES)}, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
 
@@ -31,14 +39,11 @@ def start(stage: Stage, program: str, library: str, works: Iterable[str]) -> Wor
     return {work: partial(do, work) for work in works}
 
 
-def _start_peer(stage: Stage, library: str) -> int:
-    if not (shutil.which("node") and (MODULES / library.lower()).is_dir()):
-        raise Missing(library, "npm install --prefix build/peers bullmq ioredis")
-    return stage.redis().port
-
-
-def _start_simpul(stage: Stage) -> int:
-    subprocess.run(["make", "--silent", "js"], cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
-    if not (shutil.which("node") and (ROOT / "client/js/dist").is_dir()):
-        raise Missing("Node 20", "make node")
-    return stage.node(stage.redis()).port
+def require(library: str) -> None:
+    """Raises Missing unless a program can load the library. Simpul's client is built first."""
+    if library == "Simpul":
+        subprocess.run(["make", "--silent", "js"], cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
+        if not (shutil.which("node") and (ROOT / "client/js/dist").is_dir()):
+            raise Missing("Node 20", "make node")
+    elif not (shutil.which("node") and (MODULES / library.lower()).is_dir()):
+        raise Missing(library, "npm install --prefix build/peers bullmq ioredis rate-limiter-flexible")

@@ -8,6 +8,7 @@ from importlib import import_module
 from time import monotonic
 from typing import Any
 
+from loadtest.links import Link, Links, port_through
 from loadtest.stage import BenchError, Stage, new_name, program, require_library
 from tests.harness.support import START_MOST_S, free_port
 
@@ -16,10 +17,10 @@ RETRY_S = 0.2
 
 
 @asynccontextmanager
-async def publisher(stage: Stage) -> AsyncIterator[Callable[[bytes], Awaitable[object]]]:
+async def publisher(stage: Stage, links: Links | None = None) -> AsyncIterator[Callable[[bytes], Awaitable[object]]]:
     """Publishes at the leader of the stream, which saves the peer a hop."""
     require_library("nats", "nats-py")
-    connect, urls, name = import_module("nats").connect, _start_servers(stage), new_name()
+    connect, urls, name = import_module("nats").connect, _start_servers(stage, links), new_name()
     async with await connect(list(urls.values())) as connection:
         leader = await _add_stream(connection.jetstream(timeout=1), name)
     async with await connect(urls[leader]) as connection:
@@ -28,16 +29,18 @@ async def publisher(stage: Stage) -> AsyncIterator[Callable[[bytes], Awaitable[o
         yield partial(connection.jetstream().publish, name)
 
 
-def _start_servers(stage: Stage) -> dict[str, str]:
+def _start_servers(stage: Stage, links: Links | None) -> dict[str, str]:
     """Returns their URLs, by name."""
-    routes = {name: f"nats://127.0.0.1:{free_port()}" for name in SERVERS}
+    route_ports = {name: free_port() for name in SERVERS}
+    advertised = {name: f"127.0.0.1:{port_through(links, Link.REPLICA, port)}" for name, port in route_ports.items()}
     urls = {}
-    for name, route in routes.items():
+    for name, route_port in route_ports.items():
         port = free_port()
         own = ("-n", name, "-a", "127.0.0.1", "-p", str(port), "-js", "-sd", str(stage.folder()))
-        cluster = ("--cluster_name", "bench", "--cluster", route, "--routes", ",".join(routes.values()))
-        stage.serve(port, program("nats-server"), *own, *cluster)
-        urls[name] = f"nats://127.0.0.1:{port}"
+        routes = ",".join(f"nats://{address}" for address in advertised.values())
+        cluster = ("--cluster_name", "bench", "--cluster", f"nats://127.0.0.1:{route_port}", "--routes", routes)
+        stage.serve(port, program("nats-server"), *own, *cluster, "--cluster_advertise", advertised[name])
+        urls[name] = f"nats://127.0.0.1:{port_through(links, Link.CLIENT, port)}"
     return urls
 
 

@@ -49,6 +49,16 @@ def test_each_measurement_prints_figures(name: str) -> None:
     assert re.search(r"\| [\d,.]+ \|", ran.stdout)
 
 
+@pytest.mark.release
+@pytest.mark.parametrize(("name", "tables", "all_rows"), [("counters", 1, 4), ("network", 4, 38)])
+def test_comparison_prints_every_row_or_names_a_missing_peer(name: str, tables: int, all_rows: int) -> None:
+    ran = bench(name)
+    assert ran.returncode == 0, ran.stdout + ran.stderr
+    assert len(re.findall(r"---:\|\n\| [^|]+ \| -?[\d,.]+ \|", ran.stdout)) == tables
+    rows = re.findall(r"^\| [^|]+ \| -?[\d,.]+ \|", ran.stdout, re.MULTILINE)
+    assert len(rows) == all_rows or re.search(r"Left\sout:", ran.stdout)
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("argument", "said"),
