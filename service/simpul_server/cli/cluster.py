@@ -97,6 +97,11 @@ def import_file(file: IO[bytes], node: Node) -> None:
     skipped = len(document.keys) - len(keys)
     rest = f"; skipped {counted(skipped, 'key')} that existed or had expired" if skipped else ""
     note(f"imported {_summary(len(keys), len(document.tenants), len(document.settings))}{rest}")
+    if not document.keys:
+        note(
+            "this export has no API keys. If the cluster had keys, an earlier export may have them: "
+            "import the cluster.json of an earlier backup, such as one in a folder backup.N"
+        )
 
 
 def _parse(file: IO[bytes]) -> "ClusterExport":

@@ -44,7 +44,12 @@ def test_export_from_the_last_surviving_node_restores_api_keys(
     monkeypatch.setenv("SIMPUL_CLUSTER_SECRET", secret := "fedcba9876543210")
     with cluster(tmp_path / "new", server.url, 1, SIMPUL_CLUSTER_SECRET=secret, CLUSTER_NAME="new") as (node,):
         assert "imported 2 keys, 1 tenant, 1 setting; skipped 1 key" in _run(node, "import", str(file)).stderr
-        assert "imported 0 keys" in _run(node, "import", "-", stdin=file.read_text().encode("utf-16")).stderr
+        repeated = _run(node, "import", "-", stdin=file.read_text().encode("utf-16"))
+        assert "imported 0 keys" in repeated.stderr
+        assert "earlier export" not in repeated.stderr
+        without_keys = _run(node, "import", "-", stdin=json.dumps(EMPTY).encode())
+        assert (without_keys.exit_code, without_keys.stdout) == (0, "")
+        assert "an earlier export may have them" in without_keys.stderr
         before, after = json.loads(file.read_text()), json.loads(_run(node, "export", "-").stdout)
         assert after == {**before, "cluster_id": after["cluster_id"], "keys": before["keys"][1:]}
         publish = {"topic": "shop/orders", "data": 1}
