@@ -49,6 +49,8 @@ def test_chart_restore_is_repeated_after_each_failed_step_and_then_undone(
     before = contents(volume)
     for failed in terminal.fail_each_step(RESTORE, optional="cluster export"):
         assert "The restore failed" in failed.output
+        if any(call.startswith("kubectl exec -i pod/data-") for call in failed.calls):
+            assert re.search("may already be replaced.*before-restore|All volumes are restored", failed.output)
         if "Nothing was changed" in failed.output:
             assert (replicas(terminal), contents(volume)) == (1, before)
     assert replicas(terminal) == count
