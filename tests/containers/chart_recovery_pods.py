@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from tests.containers.chart_pods import SERVERS, image_values, install, redis_cli, wait_until_healthy
-from tests.containers.checkout import HANG_S
+from tests.containers.checkout import HANG_S, procedure
 from tests.containers.namespace import Namespace
 from tests.containers.pods import image, namespace, required
 from tests.harness.nodes.releases import COMMITS, LATEST
@@ -45,7 +45,7 @@ def jobs_and_schedules(shop: Namespace) -> list[list[str]]:
 
 
 def download(shop: Namespace) -> str:
-    return shop.run(f"exec 2>&1\n{shop.manual('download-backup', BACKUP)}")
+    return shop.run(f"exec 2>&1\n{shop.manual('download-backup $NAME', BACKUP)}")
 
 
 def downloaded_export(shop: Namespace) -> dict[str, Any]:
@@ -100,13 +100,12 @@ class TestRestore:
 
     def test_small_release_grows_only_by_a_restore_into_a_new_release(self, small: Namespace) -> None:
         token = new_token(small)
-        small.follow("helm uninstall", BACKUP)
-        small.run("sed -i '/^small:/d' shop-values.yaml")  # the edit that the page asks for
-        assert "Only the first voter has a volume" in small.fail(small.manual("helm install", BACKUP))
-        small.follow("delete pvc", BACKUP)
-        small.follow("helm install", BACKUP)
-        small.follow(RESTORE, BACKUP)
-        small.follow("simpul adopt", BACKUP)
+        uninstall, *later_steps = procedure(BACKUP, "Restore into a new release", "Adopt the data")
+        small.run(uninstall)
+        early_install = small.manual("helm install", BACKUP).strip() + " --set small=false"
+        assert "Only the first voter has a volume" in small.fail(early_install)
+        for step in later_steps:
+            small.run(step)
         assert new_token(small) > token
         assert jobs_and_schedules(small) == [["saved"], ["saved"]]
 
@@ -122,6 +121,19 @@ class TestRestore:
         wait_until_healthy(small)
         assert new_token(small) > token
         assert jobs_and_schedules(small) == [["second"], ["saved", "second"]]
+
+
+class TestRestoreUnderAnotherName:
+    def test_new_release_downloads_and_restores_the_backup_of_an_uninstalled_one(self, small: Namespace) -> None:
+        keys = downloaded_export(small)["keys"]
+        small.run("rm -r backup")
+        small.follow("helm uninstall", BACKUP)
+        small.run(small.manual("helm install", BACKUP).replace("install shop", "install store"))
+        small.env.update(NAME="store-simpul", OLD_NAME="shop-simpul")
+        for step in ("$OLD_NAME", RESTORE, "simpul adopt"):
+            small.follow(step, BACKUP)
+        assert json.loads(small.run("kubectl exec $NAME-0 -- simpul cluster export -"))["keys"] == keys
+        small.wait_for("kubectl exec $NAME-0 -- simpul queue peek shop/kept", "saved")
 
 
 @pytest.fixture(scope="class")

@@ -10,15 +10,22 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import IO
 
-from tests.harness.manual_pages import page
+from tests.harness.manual_pages import Page, page
 from tests.harness.support import ROOT
 
 HANG_S = 900
 
 
 def example(page_name: str, containing: str) -> str:
-    (text,) = (block.text for block in page(page_name).blocks if containing in block.text)
+    """The block that contains the text. Several procedures of the page may repeat it."""
+    (text,) = {block.text for block in page(page_name).blocks if containing in block.text}
     return text
+
+
+def procedure(page_name: str, *headings: str) -> list[str]:
+    """All blocks of these sections, in order."""
+    whole = page(page_name)
+    return [block.text for heading in headings for block in Page(whole.path, whole.section(heading)).blocks]
 
 
 class Checkout:

@@ -24,7 +24,8 @@ class Pasted(NamedTuple):
 
 
 def block(page_name: str, containing: str) -> str:
-    (text,) = (found.text for found in page(f"docs/operate/{page_name}").blocks if containing in found.text)
+    """The block that contains the text. Several procedures of the page may repeat it."""
+    (text,) = {found.text for found in page(f"docs/operate/{page_name}").blocks if containing in found.text}
     return text
 
 
