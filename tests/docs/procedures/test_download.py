@@ -14,13 +14,16 @@ TIME = "2031-05-01T030000.000Z"
 
 
 @pytest.mark.parametrize(
-    ("page", "remote"),
-    [("kubernetes-backup.md", f"volumes/backups/{NAME}"), ("backup.md", "hosts/10.0.0.2/var/backups/simpul")],
+    ("page", "latest", "remote"),
+    [
+        ("kubernetes-backup.md", "$NAME/latest", f"volumes/backups/{NAME}"),
+        ("backup.md", "/latest", "hosts/10.0.0.2/var/backups/simpul"),
+    ],
 )
 def test_only_a_whole_download_replaces_the_local_copy(
-    terminal: Terminal, backup: Path, page: str, remote: str
+    terminal: Terminal, backup: Path, page: str, latest: str, remote: str
 ) -> None:
-    download = block(page, "/latest").replace("/var/", "var/")
+    download = block(page, latest).replace("/var/", "var/")
     local = terminal.folder / "backup"
     terminal.stand_in_for("simpul")
     source = shutil.copytree(backup, terminal.site / remote / TIME)
@@ -52,3 +55,30 @@ def test_only_a_whole_download_replaces_the_local_copy(
     assert "no snapshot" in terminal.succeed(download).output
     assert os.listdir(local) == ["cluster.json"]
     assert not list(terminal.folder.glob("*incomplete*"))
+
+
+@pytest.mark.parametrize(
+    "create",
+    [
+        "mkdir backup; touch backup/old-redis.rdb",
+        "mkdir -p backup/.git",
+        "mkdir -p disk/photos; ln -s disk backup",
+        "echo a script > backup",
+    ],
+)
+def test_download_leaves_an_unrelated_backup_alone(terminal: Terminal, backup: Path, create: str) -> None:
+    terminal.succeed(f"rm -r backup; {create}")
+    assert "is not an earlier download" in terminal.fail(f"tools/download-backup {backup} env").output
+    assert [path.name for path in terminal.folder.glob("backup*")] == ["backup"]
+
+
+@pytest.mark.parametrize("change", ["rm backup/*", "gzip backup/*", "rm backup/redis.rdb; touch backup/SHA256SUMS"])
+def test_download_renames_an_emptied_or_processed_download(terminal: Terminal, backup: Path, change: str) -> None:
+    assert "now in backup.1" in terminal.succeed(f"{change}; tools/download-backup {backup} env").output
+
+
+def test_download_works_after_a_failed_export_from_a_voter(terminal: Terminal, backup: Path) -> None:
+    shutil.rmtree(terminal.folder / "backup")
+    only_status_works = 'kubectl() { [ "$5" = status ] && echo generation; }'
+    terminal.fail(f"{only_status_works}\n{block('kubernetes-backup.md', '$VOTER')}", VOTER=f"{NAME}-0")
+    assert "now in backup.1" in terminal.succeed(f"tools/download-backup {backup} env").output
