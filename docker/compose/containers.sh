@@ -22,6 +22,18 @@ inspect() {
     docker inspect --format "$2" "$1"
 }
 
+# Usage: run OPTION... IMAGE COMMAND... Runs the command in a temporary container without a network.
+run() {
+    docker run --rm --no-healthcheck --network none "$@"
+}
+
+# Prints the user and group that own the files of Redis. A new volume has only its folder.
+redis_user() {
+    run --volumes-from "$redis:ro" --entrypoint sh "$redis_image" -c \
+        'stat -c %u:%g /data/appendonlydir 2> /dev/null || stat -c %u:%g /data'
+}
+
 redis=$(container_of redis)
+redis_image=$(inspect "$redis" '{{.Image}}')
 node=$(container_of n1 n2 n3)
 simpul_image=$(inspect "$node" '{{.Image}}')

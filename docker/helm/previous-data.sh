@@ -1,5 +1,5 @@
 # Writes the data of a folder before-restore-* to standard output, as a snapshot for restore-redis.
-# It runs in a pod: sh -s FOLDER < previous-data.sh
+# It runs in a pod or a container that has the volume: sh -s FOLDER < previous-data.sh
 set -eu
 cd "${1:?give a folder before-restore-*}"
 set -- */*.manifest

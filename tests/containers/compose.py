@@ -8,6 +8,7 @@ import json
 import os
 import re
 import shlex
+import shutil
 import signal
 import sys
 import time
@@ -20,7 +21,7 @@ import httpx2
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.containers.checkout import HANG_S, Checkout, example
+from tests.containers.checkout import HANG_S, Checkout, example, procedure
 from tests.harness.nodes.releases import LATEST, Release
 from tests.harness.support import free_port, wait_until
 
@@ -29,12 +30,15 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
 COMPOSE = "docker compose -f docker/docker-compose.yml"
 UP = f"{COMPOSE} up -d --wait"
 NODES = ("n1", "n2", "n3")
+SEPARATE_REDIS = "simpul-test-separate-redis-1"
 ON_HOST = "--url http://127.0.0.1:8002"
 REMOVE_BACKUPS = "docker volume rm -f simpul-test_backups"
 REMOVE_IMAGE_AND_BACKUPS = f"docker image rm --force --no-prune simpul:test; {REMOVE_BACKUPS}"
-BACK_UP = example("docs/operate/backup.md", "compose/back-up").strip()
-RESTORE = example("docs/operate/backup.md", "compose/restore-redis").strip()
-ADOPT = example("docs/operate/nodes.md", "n1 simpul adopt")
+BACKUP_PAGE = "docs/operate/backup.md"
+BACK_UP = procedure(BACKUP_PAGE, "Docker Compose")[0].strip()
+RESTORE = example(BACKUP_PAGE, "compose/restore-redis backup/").strip()
+LIST_PREVIOUS, UNDO = procedure(BACKUP_PAGE, "Undo a restore")
+ADOPT = example(BACKUP_PAGE, "n1 simpul adopt")
 WAITING_TASK = """
 import pathlib, time
 from simpul import Simpul
@@ -264,6 +268,105 @@ def test_restore_refuses_a_wrong_file_before_redis_stops(checkout: Checkout) -> 
     assert inspect(checkout, "redis")["State"]["StartedAt"] == started
 
 
+@pytest.mark.parametrize(
+    "fault",
+    ["kill -HUP $SCRIPT", "kill -TERM 0", "exit 1"],
+    ids=["sighup", "sigterm-to-the-group", "lost-engine-connection"],
+)
+def test_interrupted_swap_reports_replaced_data_and_is_undone(checkout: Checkout, tmp_path: Path, fault: str) -> None:
+    topic = tmp_path.name
+    add_job(topic, f"{topic}-saved")
+    checkout.run(BACK_UP)
+    add_job(topic, f"{topic}-later")
+    # The fault strikes when the container has swapped the data, and the script has not yet seen its result.
+    wrapper = tmp_path / "docker"
+    wrapper.write_text(f'#!/bin/sh\n{shutil.which("docker")} "$@" || exit\ncase "$*" in *--user*) {fault} ;; esac\n')
+    wrapper.chmod(0o755)
+    with checkout.start(f"SCRIPT=$$ PATH={tmp_path}:$PATH exec {RESTORE}") as restore:
+        _, errors = restore.communicate(timeout=HANG_S)
+    assert restore.returncode != 0
+    announcement, _, advice = errors.partition("The restore failed")
+    assert "may already be replaced" in advice
+    assert "give up" not in advice
+    assert "/data/before-restore-" in announcement
+    assert "/data/before-restore-" in advice
+    checkout.run(f"BEFORE={checkout.run(LIST_PREVIOUS).split()[-1]}\n{UNDO}")
+    assert ready_count(topic) == 2
+
+
+def test_finished_restore_is_undone_and_a_wrong_folder_stops_nothing(checkout: Checkout) -> None:
+    checkout.run(BACK_UP)
+    add_job("undone", "undone")
+    folder = checkout.run(RESTORE).split()[-1]
+    started = inspect(checkout, "redis")["State"]["StartedAt"]
+    for wrong in ("", "before-restore-mistyped"):
+        checkout.run(f"BEFORE={wrong}\n! ({UNDO})")
+    assert inspect(checkout, "redis")["State"]["StartedAt"] == started
+    checkout.run(f"BEFORE={folder}\n{UNDO}")
+    assert ready_count("undone") == 1
+
+
+@contextmanager
+def separate_redis(checkout: Checkout, command: str) -> Iterator[str]:
+    """Runs Redis with this command in a second project, whose node is only created. Yields the restore command."""
+    project = "COMPOSE_PROJECT_NAME=simpul-test-separate"
+    (checkout.folder / "separate.json").write_text(json.dumps({"services": {"redis": {"command": command}}}))
+    compose = f"{project} {COMPOSE} -f separate.json"
+    try:
+        checkout.run(f"[ -d backup ] || {BACK_UP}; {compose} create n1; {compose} up -d --wait redis")
+        yield f"{project} {RESTORE} 2>&1"
+    finally:
+        checkout.run(f"{compose} down --volumes")
+
+
+def test_restore_refuses_appendonly_no_also_after_config_set_and_while_stopped(checkout: Checkout) -> None:
+    with separate_redis(checkout, "redis-server --dir /data --appendonly no") as restore:
+        for change in (f"exec {SEPARATE_REDIS} redis-cli config set appendonly yes", f"stop {SEPARATE_REDIS}"):
+            assert re.search(r"(?s)appendonly no.*Nothing was changed", checkout.run(f"docker {change}; ! {restore}"))
+
+
+def test_restore_fails_if_appendonly_is_off_by_default(checkout: Checkout) -> None:
+    with separate_redis(checkout, "redis-server --dir /data") as restore:
+        assert re.search(r"(?s)appendonly no.*Nothing was changed", checkout.run(f"! {restore}"))
+        assert "Redis has started empty" in checkout.run(f"docker stop {SEPARATE_REDIS}; ! {restore}")
+
+
+@pytest.mark.parametrize(("file", "value"), [("/data/redis.conf", "no"), ("/tmp/redis.conf", "yes")])
+def test_restore_works_with_appendonly_in_a_configuration_file(checkout: Checkout, file: str, value: str) -> None:
+    command = f"sh -c 'echo appendonly {value} > {file}; exec redis-server {file} --dir /data'"
+    with separate_redis(checkout, command) as restore:
+        checkout.run(restore)
+        assert int(checkout.run(f"docker exec {SEPARATE_REDIS} redis-cli dbsize")) > 0
+
+
+def test_cron_line_rotates_downloads_only_after_a_successful_backup(checkout: Checkout, tmp_path: Path) -> None:
+    (tmp_path / "simpul").symlink_to(checkout.folder)
+    downloads = tmp_path / "simpul-backups"
+    command = example(BACKUP_PAGE, "0 3 * * *").split(maxsplit=5)[-1]
+    variables = 'PATH="$PATH" DOCKER_HOST="$DOCKER_HOST" DOCKER_CONFIG="${DOCKER_CONFIG:-$HOME/.docker}"'
+
+    def cron_job(project: str) -> str:
+        environment = f"{variables} HOME={tmp_path} COMPOSE_PROJECT_NAME={project}"
+        return f"(cd {tmp_path} && env -i {environment} sh -c {shlex.quote(command)})"
+
+    checkout.run(cron_job("simpul-test"))
+    for name, age_days in (("backup.1", 14), ("backup.2", 13), ("notes", 30)):
+        modified_at_s = time.time() - age_days * 86_400
+        os.utime(shutil.copytree(downloads / "backup", downloads / name), (modified_at_s, modified_at_s))
+    checkout.run(f"! {cron_job('simpul-test-absent')}")
+    assert (downloads / "backup.1").exists()
+    checkout.run(cron_job("simpul-test"))
+    assert sorted(os.listdir(downloads)) == ["backup", "backup.2", "backup.3", "notes"]
+
+
+def test_backup_beside_an_unrelated_folder_is_made_but_not_downloaded(checkout: Checkout, tmp_path: Path) -> None:
+    (tmp_path / "backup/photos").mkdir(parents=True)
+    output = checkout.run(f"cd {tmp_path}; ! {checkout.folder}/{BACK_UP} 2>&1")
+    assert (tmp_path / "backup/photos").exists()
+    (made,) = re.findall(r"(?m)^/data/backups/(.*)", output)
+    assert f"time: {made}" in checkout.run(f"{BACK_UP} latest 2>&1")
+
+
 def test_restore_brings_back_a_lost_volume_of_redis(checkout: Checkout) -> None:
     add_job("lost-volume", "lost-volume")
     checkout.run(BACK_UP)
@@ -301,6 +404,25 @@ def test_lost_majority_keeps_jobs_and_keys_and_a_restore_of_protected_asks_for_a
     assert ready_count("majority") == 1
 
 
+def restore_on_a_new_machine(checkout: Checkout, variables: str = "") -> str:
+    """Backs up, deletes every volume, and runs the blocks of the manual. Returns their output."""
+    checkout.run(f"{BACK_UP}; {COMPOSE} down --volumes; {REMOVE_BACKUPS}")
+    steps = procedure(BACKUP_PAGE, "Restore on a new machine", "Adopt the data")
+    outputs = [checkout.run(f"exec 2>&1\n{variables}\n{step}") for step in steps]
+    wait_until_healthy(checkout)
+    return "\n".join(outputs)
+
+
+def test_restore_on_a_new_machine_brings_back_jobs_and_keys(checkout: Checkout) -> None:
+    add_job("new-machine", "new-machine")
+    checkout.run(f"{COMPOSE} exec -T n1 simpul keys create moved --allow cluster:read")
+    keys = call("n1", "/access/export")["keys"]
+    assert "backup.md#adopt-the-data" in restore_on_a_new_machine(checkout)
+    assert call("n1", "/access/export")["keys"] == keys
+    assert ready_count("new-machine") == 1
+    assert f"API keys: {len(keys)}" in checkout.run(f"{BACK_UP} 2>&1")
+
+
 def test_network_header_adds_tls_and_keys_to_a_cluster_that_has_run(checkout: Checkout) -> None:
     publish("n1", "orders/old")
     header = re.findall(r"^#   (.*)", (checkout.folder / "docker/network.yml").read_text(), re.MULTILINE)
@@ -317,6 +439,15 @@ def test_network_cluster_is_backed_up_and_restored_without_its_compose_files(che
     assert "adopt" not in checkout.run(f"{RESTORE} 2>&1")
     probe = "docker exec simpul-test-n1-1 python3 /opt/simpul/healthcheck.py >&2"
     wait_until(lambda: checkout.run(f"if {probe}; then echo ready; fi"), "a node on the restored Redis", HANG_S)
+
+
+def test_network_cluster_accepts_its_old_key_on_a_new_machine(checkout: Checkout) -> None:
+    scopes = "--allow queue:publish:orders/ --allow queue:consume:orders/"
+    key = checkout.run(f"{COMPOSE} exec -T n1 simpul keys create mover {scopes}")
+    queue = f"SIMPUL_KEY={key} SSL_CERT_FILE=docker/certs/ca.pem SIMPUL_URL=https://localhost:8001 simpul queue"
+    checkout.run(f"{queue} publish orders/moved saved")
+    restore_on_a_new_machine(checkout, "COMPOSE_FILE=docker/docker-compose.yml:docker/network.yml")
+    assert checkout.run(f"{queue} consume orders/moved") == "saved"
 
 
 def test_network_health_check_works_in_an_older_image_without_the_script(checkout: Checkout) -> None:
