@@ -90,7 +90,8 @@ def test_new_voter_adopts_the_jobs_and_keys_and_cannot_replace_the_export(termin
         terminal.fail(export)
         assert contents(local) == exported
 
-        terminal.fail(adopt, FAIL_AT="2")  # the import
+        *_, failed_import, _pause, repeated_import = terminal.succeed(adopt, FAIL_AT="2").calls
+        assert failed_import == repeated_import
         terminal.succeed(adopt, FAIL_AT="1")  # the first attempt
         voter.wait_for("/readyz")
         assert voter.get("/access/export").json["keys"] == json.loads(exported["cluster.json"])["keys"] != []
