@@ -61,15 +61,22 @@ if ARGV.if_version ~= "" and not (is_guarded and lease_state) then
     return { VERSION_MISMATCH, mismatch }
   end
 end
+local kept_token -- stays in the entry, so that other refreshes may still store their values
 if fill_token ~= "" then
   if not lease_state then
     return { FILL_SUPERSEDED }
+  elseif lease_state == FillLease.overtaken then
+    kept_token = FillLease.after_store(fill_token, Entry.fill_token(old_head))
   end
 elseif frees_waiters then
   -- The caller's fill was refused. If a refresh has superseded that fill, the refresh keeps its lease.
-  if FillLease.parse_series(Entry.fill_token(Entry.read_head(entry))) then
+  old_head = Entry.read_head(entry)
+  local latest_token = Entry.fill_token(old_head)
+  local series = FillLease.parse_series(latest_token)
+  if series and series.is_refresh and Entry.parse(old_head).lease_until then
     return { FILL_SUPERSEDED }
   end
+  kept_token = series and latest_token
 elseif is_guarded then
   -- The caller has read an absence record, and so has no lease. If that record is gone, the key may have been removed since.
   if not string.find(Entry.read_head(entry), Entry.plain_absence_pattern) then
@@ -119,9 +126,8 @@ if frees_waiters then
   -- This record follows a removal, so no guarded value may replace it. A fresh_until distinguishes it from a plain record.
   fresh_until = Clock.now_ms() + ttl_ms
 end
-local is_overtaken = lease_state == FillLease.overtaken
-if is_overtaken and kept_ms ~= Entry.no_expiry then
-  -- The key must last as long as the later leases, but that must not keep its value fresh for longer.
+if kept_token and kept_ms ~= Entry.no_expiry then
+  -- The key must last as long as the other leases, but that must not keep its value fresh for longer.
   local left_ms = redis.call("PTTL", entry)
   local leases_ms = left_ms < 0 and Limits.fill_ms_max or math.min(left_ms, Limits.fill_ms_max)
   if kept_ms < leases_ms then
@@ -136,14 +142,13 @@ local version, numeral = Entry.next_version(KEYS.versions)
 local head = numeral
 if is_absence then
   head = string.format(Entry.absent_head_format, fresh_until, delta_ms, numeral)
-elseif fresh_until > 0 or delta_ms > 0 or is_overtaken then
+elseif fresh_until > 0 or delta_ms > 0 or kept_token then
   head = string.format(Entry.value_head_format, numeral, fresh_until, delta_ms)
 elseif is_evictable then
   head = numeral .. Entry.empty_marks
 end
-if is_overtaken then
-  local old = Entry.parse(old_head)
-  head = Entry.head_with_lease(head, FillLease.after_store(fill_token, old.token), old.lease_until)
+if kept_token then
+  head = Entry.head_with_lease(head, kept_token, Entry.parse(old_head).lease_until)
 end
 KeyIndex.keep_name(counter, KEYS.names, entry)
 Entry.write(entry, numeral, head .. evictable_mark .. Entry.value_prefix .. value, kept_ms, ARGV.channel)

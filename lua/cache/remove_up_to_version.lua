@@ -1,6 +1,6 @@
 --- cache.remove_up_to_version: remove values that were written up to a given version, and notify all near caches.
--- Promises: values written later stay. Fill leases end, so that their holders cannot store data that they read before this
---   call. Names of keys that no longer exist are removed from the index.
+-- Promises: values written later stay, unless they are being refreshed. Fill leases end, so that their holders cannot store data
+--   that they read before this call. Names of keys that no longer exist are removed from the index.
 -- KEYS: fence names versions entry+
 -- ARGV:
 --   up_to: highest version of the values to remove; -1 = remove no values, only names of keys that no longer exist
@@ -10,6 +10,7 @@
 -- Complexity: O(n log m) with n keys, at most 1000, of m names
 -- Retry: safe: a retry finds the values removed
 local Entry = require("cache.lib.entry")
+local FillLease = require("cache.lib.fill_lease")
 local KeyIndex = require("cache.lib.key_index")
 local CounterLoss = require("lib.counter_loss")
 local Fence = require("lib.fence")
@@ -26,7 +27,9 @@ for at = FIRST.entry, #KEYS do
   local entry = KEYS[at]
   local head = Entry.read_head(entry)
   local is_gone = head == ""
-  if not is_gone and tonumber(Entry.version(head)) <= up_to then
+  -- The write of one refresh leaves the leases of the others, which may have been granted before up_to.
+  local ends_refreshes = up_to >= 0 and FillLease.parse_series(Entry.fill_token(head))
+  if not is_gone and (ends_refreshes or tonumber(Entry.version(head)) <= up_to) then
     is_gone = true
     removed = removed + Entry.remove(entry, KEYS.versions, ARGV.channel)
   end

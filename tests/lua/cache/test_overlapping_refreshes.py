@@ -65,7 +65,6 @@ def test_fill_after_a_failed_refresh_waits_for_nobody_and_cancels_no_earlier_ref
     earlier, failed = begin_refresh(run), begin_refresh(run)
     run.invalidate("a", fill_token=failed)
     fill = run.granted_fill("a")
-    assert run.put_with_options("a", b"", 1_000, if_version=0, guarded=1).code == "fill_superseded"
     assert [is_stored(run, earlier), is_stored(run, fill)] == [True, True]
 
 
@@ -111,6 +110,44 @@ def test_removal_of_a_tag_refuses_only_the_refreshes_that_began_before_it(run: R
     run.keys_with_tag("t")
     tokens += [begin_refresh(run), begin_refresh(run)]
     assert [is_stored(run, token, tags=["t"]) for token in tokens] == [False, True, True]
+
+
+@pytest.mark.parametrize("next_waiter_has_lease", [False, True])
+def test_refused_fill_frees_its_waiters_and_cancels_no_refresh(run: Runner, next_waiter_has_lease: bool) -> None:
+    earlier, failed = begin_refresh(run), begin_refresh(run)
+    assert run.put_with_options("a", b"", 5_000, if_version=0, guarded=1).code == "fill_superseded"
+    run.invalidate("a", fill_token=failed)
+    fill = run.granted_fill("a")
+    run.keys_with_tag("t")
+    assert not is_stored(run, fill, tags=["t"])
+    if next_waiter_has_lease:
+        run.granted_fill("a")
+    assert run.put_with_options("a", b"", 5_000, if_version=0, guarded=1).code == "ok"
+    assert run.get_or_lease("a").fields[1] == b"fresh"
+    run.pass_time(5_001)
+    assert run.get_or_lease("a", fill_ms=0).fields[1] != b"fresh"
+    assert is_stored(run, earlier, if_version=0, guarded=1)
+
+
+@pytest.mark.parametrize("value", [b"1", b""], ids=["value", "absence"])
+@pytest.mark.parametrize("last_fails", [False, True])
+def test_prefix_removal_ends_refreshes_when_one_stores_during_it(run: Runner, value: bytes, last_fails: bool) -> None:
+    run.keep_names()
+    first, second, last = [begin_refresh(run) for _ in range(3)]
+    version_at_listing = run.counter()
+    assert is_stored(run, first, value, ttl_ms=600_000)
+    if last_fails:
+        run.invalidate("a", fill_token=last)
+    run.remove_up_to_version("a", up_to=version_at_listing)
+    assert run.get("a") is None
+    assert not is_stored(run, second)
+
+
+def test_cleanup_of_the_name_index_ends_no_refresh(run: Runner) -> None:
+    run.keep_names()
+    tokens = [begin_refresh(run), begin_refresh(run)]
+    run.remove_up_to_version("a", up_to=-1)
+    assert [is_stored(run, token) for token in tokens] == [True, True]
 
 
 def test_tokens_fit_the_api_at_the_highest_version(run: Runner) -> None:
