@@ -129,7 +129,20 @@ def test_validation_error_keeps_the_type_place_and_context_of_a_constraint(kind:
         model.model_validate_json(raw)
     with pytest.raises(ValidationError) as raised:
         decode(raw, model)
-    assert raised.value.errors(include_url=False) == original.value.errors(include_url=False)
+    # Pydantic writes the limit 10.50 as 10.5 in a rebuilt error, as it does in an unpickled one.
+    expected = [{**details, "msg": details["msg"].replace("10.50", "10.5")} for details in original.value.errors()]
+    assert raised.value.errors() == expected
+    assert copy.copy(raised.value).errors() == expected
+
+
+def test_validation_error_keeps_the_cause_that_its_model_asks_for() -> None:
+    class WithCause(Checked, validation_error_cause=True):
+        pass
+
+    with pytest.raises(ValidationError) as raised:
+        decode(encode({"weak": SECRET}), WithCause)
+    assert "is too weak" in repr(raised.value.__cause__)
+    assert SECRET not in text_of_chain(raised.value)
 
 
 @pytest.mark.parametrize("place", ["argument", "step", "child", "result"])

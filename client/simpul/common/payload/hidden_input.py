@@ -30,9 +30,14 @@ def hiding_input(validate: Callable[[bytes], Any]) -> Callable[[bytes], Any]:
         try:
             return validate(raw)
         except _pydantic_error_class() as error:
-            error_class, title, details = type(error), error.title, error.errors()
+            line_errors = [_line_error(details) for details in error.errors()]
+            hidden = type(error).from_exception_data(error.title, line_errors, "json", hide_input=True)
+            cause = error.__cause__  # set for a model with `validation_error_cause`
         # This is outside of the handler, so that the original error does not become the context of the new one.
-        raise error_class.from_exception_data(title, list(map(_line_error, details)), "json", hide_input=True)
+        try:
+            raise hidden from cause
+        finally:
+            del hidden  # its traceback refers to this frame
 
     return decode
 
@@ -44,10 +49,8 @@ def _pydantic_error_class() -> Any:
 
 def _line_error(details: Any) -> Any:
     """One entry of `errors()`, in the form from which Pydantic builds an error."""
-    from pydantic_core import PydanticCustomError, ValidationError  # noqa: PLC0415 - the program has loaded it
+    from pydantic_core import PydanticCustomError  # noqa: PLC0415 - the program has loaded it
 
     if "url" in details:  # a built-in type, whose message is generated again
-        (rebuilt,) = ValidationError.from_exception_data("", [details], "json").errors()
-        if rebuilt["msg"] == details["msg"]:  # it differs for a limit that is a Decimal
-            return details
+        return details
     return {**details, "type": PydanticCustomError(details["type"], details["msg"], details.get("ctx"))}
