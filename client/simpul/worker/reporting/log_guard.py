@@ -10,7 +10,7 @@ import logging
 import sys
 import textwrap
 import traceback
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
 from typing import Any
@@ -40,6 +40,16 @@ def guarding_loggers() -> Iterator[None]:
         _active_guards.remove(guard)
 
 
+def _as_part_of_logging(function: Callable[..., Any]) -> Callable[..., Any]:
+    """Gives a function's frames the file name of `logging`.
+
+    A handler such as Loguru's InterceptHandler takes the first frame of any other file for the origin of a record.
+    """
+    function.__code__ = function.__code__.replace(co_filename=getattr(logging, "__file__", "logging"))
+    return function
+
+
+@_as_part_of_logging
 def _make_record(logger: logging.Logger, *args: Any, **kwargs: Any) -> logging.LogRecord:
     try:
         return type(logger).makeRecord(logger, *args, **kwargs)
@@ -51,6 +61,7 @@ def _make_record(logger: logging.Logger, *args: Any, **kwargs: Any) -> logging.L
         return record
 
 
+@_as_part_of_logging
 def _handle(logger: logging.Logger, record: logging.LogRecord) -> None:
     try:
         type(logger).handle(logger, record)  # looked up each time, because tracers patch the class
@@ -63,6 +74,8 @@ def _handle(logger: logging.Logger, record: logging.LogRecord) -> None:
 def _report(record: logging.LogRecord, error: BaseException) -> None:
     """Writes the record and the error. `Handler.handleError` would be silent if `logging.raiseExceptions` is off."""
     with suppress(*_CAUGHT):  # standard error may be closed, or be redirected to the same handler
-        details = logging.Formatter().format(record) + "\n" + "".join(traceback.format_exception(error))
+        below_guard = error.__traceback__.tb_next if error.__traceback__ else None
+        trace = "".join(traceback.format_exception(type(error), error, below_guard))
+        details = f"{logging.Formatter().format(record)}\n{trace}"
         heading = "simpul: Logging this record failed, and the worker continues. Check your log handlers and filters."
         sys.stderr.write(f"{heading}\n{textwrap.indent(escaped(details), '    ')}")

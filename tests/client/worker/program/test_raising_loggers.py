@@ -1,5 +1,6 @@
 """A worker continues if the program's log handler, filter or record factory raises."""
 
+import inspect
 import logging
 from collections.abc import Callable, Iterator
 
@@ -145,3 +146,26 @@ def test_log_guard_covers_only_own_loggers_until_the_last_worker_stops(
                 logging.getLogger(other).error(OSError("disk full"))
     with pytest.raises(OSError, match="disk full"):
         logger.error(OSError("disk full"))
+
+
+def test_log_guard_is_not_the_caller_for_code_that_walks_the_stack(
+    sp: Simpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Loguru's InterceptHandler takes the first frame outside of `logging` for the origin of a record."""
+    callers = []
+
+    def note_caller(record: logging.LogRecord) -> logging.LogRecord:
+        if record.msg == "probe":
+            frames = inspect.stack(0)[2:]
+            callers.append(next(frame.filename for frame in frames if frame.filename != logging.__file__))
+        return record
+
+    handler, logger = logging.Handler(), logging.getLogger("simpul")
+    monkeypatch.setattr(handler, "emit", note_caller)
+    monkeypatch.setattr(logger, "handlers", [handler])
+    monkeypatch.setattr(logging, "_logRecordFactory", lambda *args: note_caller(logging.LogRecord(*args)))
+    sp.task(name(), name="idle")(lambda: None)
+    with sp.running_workers():
+        logger.error("probe")
+    logger.error("probe")
+    assert callers == [__file__] * 4
