@@ -312,3 +312,12 @@ def test_both_clients_suggest_tls_when_a_node_closes_the_connection() -> None:
         for error in why_not_put([url]):
             assert f"{url}: it closed the connection (with TLS its address begins with https://)" in str(error)
         host.shutdown(socket.SHUT_RDWR)
+
+
+@pytest.mark.parametrize(("ids", "warns"), [({"ids": ["a"]}, True), ({"id": "a"}, True), ({"a": "a job"}, False)])
+def test_kick_warns_of_options_in_a_dictionary(sp, name, *, ids, warns, caplog, monkeypatch):
+    monkeypatch.setattr("simpul.common.warn_once._subjects", {})
+    topic = sp.topic(name())
+    topic.publish(1, id="a", delay=600)
+    assert topic.kick(ids) == (0 if warns else 1)
+    assert ("takes the keys of a dictionary" in caplog.text) == warns

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 import msgspec
 
 from simpul.api_types import Kicked, KickRequest
+from simpul.common.warn_once import warn_once
 from simpul.error import SimpulError
 from simpul.queue.hints import Hints
 from simpul.queue.id_parts import add_progress, parts_of
@@ -17,6 +18,8 @@ from simpul.transport.request_id import new_request_id
 
 def kicking(source: Source, ids: Iterable[str], hints: Hints) -> Flow[int]:
     """Returns how many of the messages were delayed."""
+    if isinstance(ids, Mapping) and ("ids" in ids or "id" in ids):
+        warn_once("kick", 'kick takes the keys of a dictionary for ids. Pass a list, as in kick(["reminder-7"]).')
     kicked = 0
     try:
         for part in parts_of(ids):
