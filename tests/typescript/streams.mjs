@@ -429,6 +429,27 @@ test("the long flushes of a run share a tenth of its time limit", async (t) => {
   assert.deepEqual(gaps, [undefined, true]);
 });
 
+for (const emitter of ["nested", "concurrent"]) {
+  test(`the flush of a ${emitter} step does not time out an attempt with nested steps`, async (t) => {
+    withPatientFlush(t);
+    const emitted = gate();
+    const held = heldResponse(t);
+    const handle = ({ step, emit, retrying }) =>
+      Promise.all([
+        emitter === "concurrent" && step("other", () => emit(1)),
+        retrying({ attempts: 1, timeoutMs: HANG_MS }).step("outer", async () => {
+          if (emitter === "concurrent") await emitted.opened;
+          await step("inner", () => emit(2));
+        }),
+      ]);
+    const { sent, requests } = await mockWorker(t, handle, { "/queue/emit": () => held });
+    await sent("/queue/emit");
+    emitted.open();
+    await sent("/queue/ack");
+    assert.deepEqual(bodiesOf(requests, "/queue/fail-step"), []);
+  });
+}
+
 for (const cause of ["a cancel", "a stop", "an earlier stop"]) {
   test(`${cause} ends the flush, and the finished step is stored`, async (t) => {
     withPatientFlush(t);

@@ -32,6 +32,8 @@ class Activity:
     """Of a wait for one of several signals."""
     started_s: float | None = None
     """When the step's function was last called, by `steady_s`."""
+    attempt_timeout_s: float | None = None
+    """The timeout of the step's function, while that runs."""
 
     def __init__(self, name: str, kind: str, task: asyncio.Task[Any] | None) -> None:
         self.number = next(_call_numbers)

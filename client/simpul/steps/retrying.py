@@ -152,8 +152,10 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
             yield from steps.open_calls.await_earlier_events(step)
         while True:
             step.started_s = steady_s()
+            step.attempt_timeout_s = policy.timeout
             with StepOutput(steps.run, step.name):
                 result, error = cast(tuple[Any, Exception | None], (yield effect))
+            step.attempt_timeout_s = None
             if error is None:
                 break
             if policy.timeout is not None:

@@ -196,12 +196,24 @@ class Run:
         brief_s = self.brief_wait_s
         budget_s = (self.attempt.time_limit_s or math.inf) / 10 - self._long_flushes_s
         wait_s = max(brief_s, min(FLUSH_WAIT_S, budget_s))
+        timeout_s = min(wait_s, left_s - margin_s / 2)
         began_at = steady_s()
-        is_flushed = yield from self.emitter.sender.flush(min(wait_s, left_s - margin_s / 2), brief_s)
+        is_flushed = yield from self.emitter.sender.flush(timeout_s, brief_s, self._is_flush_hurried)
         waited_s = steady_s() - began_at
         if waited_s > brief_s:
             self._long_flushes_s += waited_s
         return is_flushed
+
+    def _is_flush_hurried(self) -> bool:
+        """Whether a flush gets only the brief wait.
+
+        An attempt waits until its nested steps are stored, and so for the flushes before that. Long flushes may take
+        only a tenth of its timeout.
+        """
+        if self.attempt.poll_interruption() or self.attempt.is_past_stop_timeout:
+            return True
+        timeouts_s = [step.attempt_timeout_s or math.inf for step in self.steps.copy() if step.has_nested]
+        return self._long_flushes_s + FLUSH_WAIT_S > min(timeouts_s, default=math.inf) / 10
 
     def finish_stream(self, *, is_done: bool) -> Flow[None]:
         """Stores the last items before the delivery ends, with an ack if `is_done`."""

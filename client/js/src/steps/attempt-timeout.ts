@@ -30,6 +30,8 @@ export async function withTimeout(
   const onInterruptedAfterTimeout = () => warnIfSagaIsSuspended(run, attempt, log);
   allowManyListeners(jobSignal); // each concurrent step adds a listener
   jobSignal.addEventListener("abort", onInterrupted);
+  run.attemptTimeouts ??= new Map();
+  run.attemptTimeouts.set(attempt, timeoutMs);
   try {
     return await new Promise((resolve, reject) => {
       timer = after(timeoutMs, () => {
@@ -47,6 +49,7 @@ export async function withTimeout(
       });
     });
   } finally {
+    run.attemptTimeouts.delete(attempt);
     if (now() > overdueAt && !controller.signal.aborted) run.pitfalls?.onTimeoutMissed(attempt.name);
     clearTimeout(timer);
     jobSignal.removeEventListener("abort", onInterrupted);

@@ -101,6 +101,8 @@ export class Run {
   pitfalls: Pitfalls | undefined;
   /** Only if the job has emitted, in this run or an earlier one. */
   emitter: Emitter | undefined;
+  /** The timeouts of the running attempts that have one, in ms. */
+  attemptTimeouts: Map<Scope, number> | undefined;
   readonly order: StepOrder;
   private readonly log: Logger;
   private readonly root = new Scope("phase", "");
@@ -267,7 +269,7 @@ export class Run {
     const briefMs = this.briefWaitMs;
     const budgetMs = this.settings.timeLimitMs / 10 - this.longFlushesMs;
     const waitMs = Math.max(briefMs, Math.min(FLUSH_WAIT_MS, budgetMs));
-    const isHurried = () => this.isWorkerStopping || this.owner.interruption !== undefined;
+    const isHurried = () => this.isFlushHurried;
     const beganAt = now();
     const isFlushed = await this.emitter.sender.flush({ timeoutMs: Math.min(waitMs, leftMs), briefMs, isHurried });
     const waitedMs = now() - beganAt;
@@ -276,6 +278,18 @@ export class Run {
     const isPastTimeLimit = this.owner.interruption?.code === "time_limit_exceeded";
     if (this.emitter.sender.isStalled && !isPastTimeLimit) this.emitter.warnOfStall(waitedMs);
     return isFlushed && !this.emitter.hasLateValues;
+  }
+
+  /**
+   * Whether a flush gets only the brief wait. An attempt waits until its nested steps are stored, and so for the
+   * flushes before that. Long flushes may take only a tenth of its timeout.
+   */
+  private get isFlushHurried(): boolean {
+    if (this.isWorkerStopping || this.owner.interruption) return true;
+    for (const [attempt, timeoutMs] of this.attemptTimeouts ?? []) {
+      if (attempt.hasNestedSteps && this.longFlushesMs + FLUSH_WAIT_MS > timeoutMs / 10) return true;
+    }
+    return false;
   }
 
   /** Ends the run as if the function had returned. */

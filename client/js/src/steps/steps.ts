@@ -378,6 +378,7 @@ export class Steps {
     for (const { timeoutError } of caller.path) if (timeoutError) throw timeoutError;
     if (this.admission.isTooLate(caller, kind, name) || this.admission.mustPark(kind, name)) return run.park(caller);
     for (const around of caller.path) around.hasNestedSteps = true;
+    if (run.attemptTimeouts?.size) run.emitter?.sender.wake(); // a flush may now delay an attempt with a timeout
     return caller.child(SCOPE_KINDS[kind], name, async (scope) => {
       this.pitfalls.onStepCall(scope, caller);
       const postponeMs = await journal.load();

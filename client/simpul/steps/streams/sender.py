@@ -87,22 +87,24 @@ class StreamSender:
         self._is_closed = True
         self._waiters.notify()
 
-    def flush(self, timeout_s: float, brief_s: float) -> Flow[bool]:
+    def flush(self, timeout_s: float, brief_s: float, is_hurried: Callable[[], bool]) -> Flow[bool]:
         """Waits until the items so far are stored, and returns whether they are, or a gap in their place. It does not
-        wait again for a request that has outlasted a flush. An interrupted job waits only for `brief_s`.
+        wait again for a request that has outlasted a flush. Once `is_hurried`, it waits only for `brief_s`.
         """
         with self._lock:
             target = self._buffer.added_count
             self._awaited_count = target
         if self._settled_count < target and self._settled_count != self._stalled_count:
             self._waiters.notify()
-            yield from self._wait_until_settled(target, timeout_s, brief_s)
+            yield from self._wait_until_settled(target, timeout_s, brief_s, is_hurried)
         if self._settled_count < target:
             self._stalled_count = self._settled_count
             return False
         return not self._owes_gap
 
-    def _wait_until_settled(self, target: int, timeout_s: float, brief_s: float) -> Flow[None]:
+    def _wait_until_settled(
+        self, target: int, timeout_s: float, brief_s: float, is_hurried: Callable[[], bool]
+    ) -> Flow[None]:
         def is_settled() -> bool:
             return self._settled_count >= target
 
@@ -110,7 +112,7 @@ class StreamSender:
         yield Wait(self._waiters, is_settled, min(brief_s, timeout_s))
         while not is_settled():
             waited_s = steady_s() - began_at
-            if waited_s >= timeout_s or self._attempt.poll_interruption() or self._attempt.is_past_stop_timeout:
+            if waited_s >= timeout_s or is_hurried():
                 self._attempt.warn_once(_FLUSH_TIMED_OUT, waited_s)
                 return
             yield Wait(self._waiters, is_settled, min(_INTERRUPTION_POLL_S, timeout_s - waited_s))

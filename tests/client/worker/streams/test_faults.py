@@ -129,6 +129,47 @@ async def test_long_flushes_of_a_run_share_a_tenth_of_its_time_limit(
     assert await items_of(job) == [begin("a"), value("a", "a"), GAP]
 
 
+@pytest.mark.usefixtures("patient_flush")
+@pytest.mark.parametrize("emitter", ["nested step", "concurrent step"])
+async def test_flush_does_not_time_out_an_attempt_with_nested_steps(
+    gate: Gate, asp: AsyncSimpul, name: Callable[[], str], emitter: str
+) -> None:
+    async def outer() -> None:
+        if emitter == "concurrent step":  # its flush begins first, and the nested step is stored after it
+            await until(gate.emits, "the first request")
+        await current_job().astep("inner", say, "a")
+
+    async def talk() -> None:
+        steps = [current_job().retrying(attempts=1, timeout=DEADLINE_S).astep("outer", outer)]
+        if emitter == "concurrent step":
+            steps.append(current_job().astep("other", say, "b"))
+        await asyncio.gather(*steps)
+
+    assert await items_of(await run_job(gate, asp, name(), talk)) == [GAP]
+
+
+@pytest.mark.usefixtures("patient_flush")
+@pytest.mark.parametrize("emitter", ["outer step with a short timeout", "nested step with a long timeout"])
+async def test_stall_causes_no_gap_if_it_cannot_time_out_the_attempt(
+    gate: Gate, asp: AsyncSimpul, name: Callable[[], str], emitter: str
+) -> None:
+    is_nested = emitter.startswith("nested")
+
+    async def answer() -> None:
+        await say("a")
+        asyncio.get_running_loop().call_later(0.3, gate.is_open.set)
+
+    async def outer() -> None:
+        await current_job().astep("inner", answer if is_nested else say)
+        if not is_nested:
+            await answer()
+
+    async def talk() -> None:
+        await current_job().retrying(timeout=1000 * DEADLINE_S if is_nested else DEADLINE_S).astep("outer", outer)
+
+    assert GAP not in await items_of(await run_job(gate, asp, name(), talk))
+
+
 @pytest.mark.usefixtures("patient_flush", "emitting_log_handler")
 @pytest.mark.parametrize("is_async", [False, True], ids=["blocking", "async"])
 @pytest.mark.parametrize("cause", ["cancel", "stop timeout"])
