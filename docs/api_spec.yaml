@@ -19092,6 +19092,9 @@ components:
         elsewhere:
           $ref: '#/components/schemas/Elsewhere'
           description: Given if the request may have missed messages that are in another queue.
+        redrive_skip:
+          $ref: '#/components/schemas/SkippedJob'
+          description: Given for a dead letter that a redrive without `restart` would skip.
       required:
       - id
       - message
@@ -19111,6 +19114,24 @@ components:
       required:
       - topic
       - id
+    SkippedJob:
+      type: object
+      description: A dead letter that a redrive has left as it is.
+      properties:
+        id:
+          type: string
+          description: Id of the dead letter.
+        reason:
+          type: string
+          description: '`cleanup_released` or `continued_after_failure`, which need `restart`; `cleanup_dead`, `job_restarted`
+            or `parent_undone`.'
+        detail:
+          type: string
+          description: The reason and what to do, for people.
+      required:
+      - id
+      - reason
+      - detail
     FoundBatch:
       type: object
       description: A batch and the numbers of its members.
@@ -19702,7 +19723,8 @@ components:
           description: 'After a restart: the topics in which a redrive would still run dead children of the earlier runs.'
         warning:
           type: string
-          description: Explains `child_topics`, `refused` and `blocked`, for people.
+          description: Explains `child_topics`, `refused` and `blocked`, and reports a full topic with `drop_oldest`, for
+            people.
         elsewhere:
           $ref: '#/components/schemas/Elsewhere'
           description: Given if the request may have missed messages that are in another queue.
@@ -19719,24 +19741,6 @@ components:
       required:
       - redriven
       - left
-    SkippedJob:
-      type: object
-      description: A dead letter that a redrive has left as it is.
-      properties:
-        id:
-          type: string
-          description: Id of the dead letter.
-        reason:
-          type: string
-          description: '`cleanup_released` or `continued_after_failure`, which need `restart`; `cleanup_dead`, `job_restarted`
-            or `parent_undone`.'
-        detail:
-          type: string
-          description: The reason and what to do, for people.
-      required:
-      - id
-      - reason
-      - detail
     Rerun:
       type: object
       description: The outcome for each job.

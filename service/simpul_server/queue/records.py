@@ -77,6 +77,8 @@ class Job(msgspec.Struct):
     batch: str | None = None
     keep_ms: int | None = None
     is_journal_dropped: bool = False
+    is_undone: bool = False
+    is_superseded: bool = False
 
 
 _decode_job = msgspec.msgpack.Decoder(Job).decode

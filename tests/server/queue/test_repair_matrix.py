@@ -2,6 +2,7 @@
 
 A cell prepares the job `j`, sends one command to its topic, and drains all queues before and after a redrive.
 Each command is also judged under the CONDITIONS, which involve other topics and other jobs.
+A refusal must leave the whole state of every topic as it was, settings included.
 """
 
 import itertools
@@ -17,7 +18,7 @@ from simpul_server.api.operation import operations_in
 from simpul_server.api.scope import Access, Need, Scope
 from simpul_server.duties.queues import ProcessDueQueues
 from simpul_server.duties.scheduler import DutyAssignment
-from simpul_server.error_registry import MessageUnknown, ScopeMissing, TopicFull, TopicPaused
+from simpul_server.error_registry import FieldMissing, MessageUnknown, ScopeMissing, TopicFull, TopicPaused
 from simpul_server.queue.jobs.find import Found
 from tests.harness.in_process.direct_jobs import HOUR_MS
 from tests.harness.in_process.direct_node import DirectNode
@@ -98,6 +99,7 @@ COMMANDS = {
         "pause", {"consume": False}, lambda response: not response["settings"]["paused_out"], tuple(STATES)
     ),
     "kick": Command("kick", {"ids": ["j"]}, lambda response: response["kicked"], DELAYED),
+    "kick all": Command("kick", {}, lambda response: response["kicked"], DELAYED),
     "purge by id": purge(RESTING, ids=["j"]),
     "purge by id if dead": purge(("dead",), ids=["j"], state="dead"),
     "purge ready": purge(("ready",), state="ready"),
@@ -111,7 +113,28 @@ COMMANDS = {
     "rerun": rerun(RUNS),
     "dry rerun": rerun(None, dry_run=True),
 }
-NOT_REPAIRS = {"delete", "import", "settings", "unsubscribe"}
+NOT_REPAIRS = {"delete", "settings", "unsubscribe"}
+
+
+async def export(node: DirectNode, topic: str, subscription: str | None = None) -> list[Any]:
+    """Each message once. One whose state has changed, as by a claim, may be exported twice."""
+    messages, cursor = dict[str, Any](), ""
+    while cursor is not None:
+        page = await node.ask("/queue/export", topic=topic, subscription=subscription, cursor=cursor)
+        messages |= {message["id"]: message for message in page["messages"]}
+        cursor = page["cursor"]
+    return list(messages.values())
+
+
+async def whole_state(node: DirectNode, *topics: str) -> list[Any]:
+    """The settings, pauses, counters and messages of these topics and of their subscriptions."""
+    queues = []
+    for topic in topics:
+        for subscription in (None, *(await node.ask("/queue/{topic}", topic=topic))["subscriptions"]):
+            state = await node.ask("/queue/{topic}", topic=topic, subscription=subscription or "")
+            ageless = {name: value for name, value in state.items() if not name.endswith(("_ms", "child_check"))}
+            queues.append((ageless, await export(node, topic, subscription)))
+    return queues
 
 
 class Cell:
@@ -130,10 +153,13 @@ class Cell:
         await self.node.ask("/queue/publish", topic=self.topic, id=name, key="k", data=data)
         return (await self.ask("consume", visibility_ms=HOUR_MS))["receipt"]
 
-    async def prepare(self) -> None:
+    async def configure(self) -> None:
         if self.subscription:
             await self.ask("subscribe")
         await self.ask("settings", dead_letter_topic=self.grave, **KINDS[self.kind])
+
+    async def prepare(self) -> None:
+        await self.configure()
         if self.state == "expired":
             await self.node.ask("/queue/publish", topic=self.topic, id="j", key="k", data="target", ttl_ms=1)
             while (found := await self.ask("find", id="j"))["now_ms"] <= found["expires_ms"]:
@@ -211,12 +237,40 @@ async def test_response_of_repair_agrees_with_later_deliveries(direct_node: Dire
                 assert not elsewhere, cell.topic
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", [kind for kind in KINDS if "dead-letter topic" not in kind])
+async def test_export_changes_nothing_and_the_imported_job_has_the_same_fate(
+    direct_node: DirectNode, kind: str
+) -> None:
+    for state, untouched in STATES.items():
+        original, copy = Cell(direct_node, kind, state), Cell(direct_node, kind, f"copy of {state}")
+        await original.prepare()
+        await copy.configure()
+        messages = await export(direct_node, original.topic, original.subscription)
+        assert await original.fate() == untouched, state
+
+        empty = await whole_state(direct_node, copy.topic)
+        without_time = {"id": "bad", "state": "delayed", "published_ms": 1, "data": 0}
+        with pytest.raises(FieldMissing) as refused:
+            await copy.ask("import", messages=[*messages, without_time])
+        assert "Nothing was changed" in refused.value.action
+        assert await whole_state(direct_node, copy.topic) == empty, state
+
+        assert (await copy.ask("import", messages=messages))["stored"] == len(messages), state
+        imported = await whole_state(direct_node, copy.topic)
+        assert (await copy.ask("import", messages=messages))["present"] == len(messages), state
+        assert await whole_state(direct_node, copy.topic) == imported, state
+        assert await copy.fate() == (DEAD if state == "cancelling" else untouched), state
+
+
 class ShopKey(Caller):
     access = Access("shop", [Scope(f"queue:{verb}", "shop/") for verb in ("read", "publish", "manage")])
 
 
 class Scene:
     """The topic shop/t with the job `j`, beside the topics of the team hr/. Requests of the set-up may do anything."""
+
+    TOPICS = ("shop/t", "grave", "hr/t", "hr/c", "hr/grave")
 
     def __init__(self, node: DirectNode) -> None:
         self.node = node
@@ -240,11 +294,14 @@ class Scene:
 
     async def die_of_child(self) -> None:
         delivery = await self.start()
+        await self.fail_child(delivery)
+        await self.ask("bury", **delivery)
+
+    async def fail_child(self, delivery: dict[str, Any]) -> None:
         step = {**delivery, "name": "charge", "children_topic": "hr/c", "count": 1, "messages": [{"data": 1}]}
         await self.ask("children", **step)
         await self.ask("bury", "hr/c", receipt=(await self.ask("consume", "hr/c"))["receipt"])
         await self.ask("children", **step)
-        await self.ask("bury", **delivery)
 
     async def send(
         self, command: Command, topic: str = "shop/t", job_id: str = "j", caller: Caller | None = None
@@ -252,10 +309,13 @@ class Scene:
         """The response, or the fields of a refusal with its `code`."""
         named = {"id": job_id, "ids": [job_id]}
         fields = {name: named.get(name, value) for name, value in command.fields.items()}
+        before = await whole_state(self.node, *self.TOPICS)
         try:
             return await self.node.ask(f"/queue/{command.operation}", caller or Caller(), topic=topic, **fields)
         except (MessageUnknown, ScopeMissing, TopicFull, TopicPaused) as error:
-            return {"code": error.code, "detail": error.detail, **error.fields}
+            refusal = {"code": error.code, "detail": error.detail, **error.fields}
+        assert await whole_state(self.node, *self.TOPICS) == before, refusal
+        return refusal
 
     async def ids(self, topic: str = "shop/t", state: str = "ready", **queue: Any) -> list[str]:
         return [message["id"] for message in (await self.ask("peek", topic, state=state, **queue))["messages"]]
@@ -319,7 +379,7 @@ async def sleeping_job(scene: Scene, command: Command) -> None:
     response = await scene.send(command)
     assert reports_job(command, response) == ("sleeping" in command.applies_to)
     receipt = (await scene.ask("consume")).get("receipt")
-    assert bool(receipt) == (command in (COMMANDS["kick"], COMMANDS["rerun"]))
+    assert bool(receipt) == (command.operation == "kick" or command == COMMANDS["rerun"])
     if receipt:
         steps = (await scene.ask("steps", receipt=receipt))["steps"]
         assert [step["state"] for step in steps] == (["done", "sleeping"] if command.operation == "kick" else [])
@@ -406,7 +466,87 @@ async def test_find_says_that_a_moved_letter_has_left_the_dead_letter_topic(
         await scene.ask(exit_by, "grave", **fields[exit_by])
     found = await scene.ask("find", id="j")
     assert (found["state"], list(found["elsewhere"])) == ("dead", ["detail"])
-    assert "no longer in its dead-letter topic" in found["elsewhere"]["detail"]
+    assert "not found in 'grave'" in found["elsewhere"]["detail"]
+
+
+@pytest.mark.parametrize("change", ["rename", "another dead-letter topic", "no dead-letter topic"])
+async def test_find_does_not_call_a_letter_purged_that_it_cannot_trace(direct_node: DirectNode, change: str) -> None:
+    scene = Scene(direct_node)
+    letter = await scene.die_into("grave")
+    topic = "shop/new" if change == "rename" else "shop/t"
+    grave = {"rename": "grave", "another dead-letter topic": "tomb"}.get(change)
+    await scene.ask("import", topic, messages=await export(direct_node, "shop/t"))
+    await scene.ask("settings", topic, dead_letter_topic=grave)
+    detail = (await scene.ask("find", topic, id="j"))["elsewhere"]["detail"]
+    assert await scene.ids("grave") == [letter]
+    assert f"not found in {grave or topic!r}" in detail
+    assert "purged" not in detail
+
+
+@pytest.mark.parametrize("source", ["shop/t", "grave"])
+async def test_cancel_says_that_a_copy_in_another_topic_may_run(direct_node: DirectNode, source: str) -> None:
+    scene = Scene(direct_node)
+    await (scene.die_into("grave") if source == "grave" else scene.ask("bury", **await scene.start()))
+    await scene.ask("redrive", source, to="other")
+    response = await scene.ask("cancel", id="j")
+    assert (response["cancelled"], len(await scene.ids("other"))) == (False, 1)
+    assert "copy may still run" in response["elsewhere"]["detail"]
+
+
+@pytest.mark.parametrize("max_length", [1, 2, 3])
+@pytest.mark.parametrize(("to", "subscription"), [(None, None), ("shop/t", None), ("other", None), ("other", "s")])
+async def test_redrive_warns_exactly_if_it_or_the_next_publish_drops_messages(
+    direct_node: DirectNode, to: str | None, subscription: str | None, max_length: int
+) -> None:
+    scene, target = Scene(direct_node), to or "shop/t"
+    await scene.ask("bury", **await scene.start())
+    if subscription:
+        await scene.ask("subscribe", target, subscription=subscription)
+    await scene.ask("settings", target, subscription=subscription, max_length=max_length, overflow="drop_oldest")
+    await scene.ask("publish", target, id="live", data=0)
+    warning = (await scene.ask("redrive", to=to)).get("warning", "")
+    ready = await scene.ids(target, subscription=subscription)
+    assert ("dropped 1 " in warning) == ("live" not in ready)
+    assert "warning" not in await scene.ask("redrive", to=to), "nothing was redriven"
+    await scene.ask("publish", target, data=0)
+    assert ("next publish" in warning) == (ready[0] not in await scene.ids(target, subscription=subscription))
+
+
+@pytest.mark.parametrize("is_moved", [False, True])
+@pytest.mark.parametrize(
+    ("history", "reason"),
+    [
+        ("failure", None),
+        ("failure beside a step", None),
+        ("failure before a step", "continued_after_failure"),
+        ("failed child", None),
+        ("failed child before a step", "continued_after_failure"),
+        ("cleanup", "cleanup_released"),
+    ],
+)
+async def test_find_predicts_whether_a_redrive_skips_the_job(
+    direct_node: DirectNode, history: str, reason: str | None, is_moved: bool
+) -> None:
+    scene = Scene(direct_node)
+    delivery = await scene.start()
+    if history == "cleanup":
+        await scene.ask("on-failure", **delivery, name="refund", message={"data": 1})
+    elif "child" in history:
+        await scene.fail_child(delivery)
+    else:
+        beside = ["mail"] if "beside" in history else []
+        await scene.ask("fail-step", **delivery, name="ship", attempt=1, type="OSError", error="down", beside=beside)
+    if history.endswith("a step"):
+        await scene.ask("step", **delivery, name="mail", result=1)
+    assert "redrive_skip" not in await scene.ask("find", id="j")
+    await scene.ask("bury", **delivery)
+    topic, job_id = "shop/t", "j"
+    if is_moved:
+        await direct_node.queues.moves.send_dead(direct_node.queues.topics.get(topic), "grave")
+        topic, (job_id,) = "grave", await scene.ids("grave")
+    predicted = (await scene.ask("find", topic, id=job_id)).get("redrive_skip", {})
+    assert [predicted] == (await scene.ask("redrive", topic)).get("skipped_jobs", [{}])
+    assert predicted.get("reason") == reason
 
 
 async def test_find_does_not_call_a_letter_gone_that_is_in_a_subscription(direct_node: DirectNode) -> None:
@@ -433,5 +573,5 @@ def test_matrix_has_every_managing_operation_and_every_state() -> None:
         for operation in operations_in("simpul_server.queue")
         if Need("queue:manage", "topic") in operation.needs
     }
-    assert managing - {command.operation for command in COMMANDS.values()} == NOT_REPAIRS
+    assert managing - {command.operation for command in COMMANDS.values()} - {"import"} == NOT_REPAIRS
     assert set(get_args(get_type_hints(Found)["state"])) <= set(STATES)

@@ -27,11 +27,11 @@ from simpul_server.store.scripts.script_reply import Record, Reply
 
 _PAGES_MAX = QUEUE_MOVE_MAX // PEEK_MAX
 _READY_EXAMINED = 20
-_LETTER_GONE = (
-    "The dead letter has left {topic!r}, and is no longer in its dead-letter topic: "
-    "it was purged, cancelled, consumed or sent to another topic."
+_LETTER_NOT_FOUND = (
+    "The dead letter has left this queue, and was not found in {searched!r}. A copy may still run: it may have been "
+    "redriven under a new id, or wait in a dead-letter topic since before a rename or a change of dead_letter_topic. "
+    "To find it, search those topics for the job's id followed by ~."
 )
-_LETTER_SENT_AWAY = "The dead letter is no longer in {topic!r}: it was sent to another topic."
 
 
 class Located(NamedTuple):
@@ -102,7 +102,7 @@ class Whereabouts:
     async def of_ids(self, ids: list[str], *, reports_gone: bool = False) -> Elsewhere | UnsetType:
         """For a request that names its messages. There is no hint if all of them are here.
 
-        `reports_gone`: say that a moved letter is gone even if nothing at all is elsewhere.
+        `reports_gone`: say that a moved letter was not found even if nothing at all is elsewhere.
         """
         found = await self._from_settings(only_with_letters=not reports_gone)
         if not found.subscriptions and not found.dead_letter_topic and not reports_gone:
@@ -117,8 +117,7 @@ class Whereabouts:
                 return UNSET
             is_known_absent = moved_ids is not None and not moved_ids
             if is_known_absent and all(message.is_finished for message in dead):
-                text = _LETTER_GONE if found.dead_letter_topic else _LETTER_SENT_AWAY
-                return Elsewhere(text.format(topic=self._topic.name))
+                return Elsewhere(_LETTER_NOT_FOUND.format(searched=found.dead_letter_topic or self._topic.name))
         return self._described(found)
 
     async def of_paused_subscriptions(self) -> Elsewhere | UnsetType:

@@ -29,6 +29,7 @@ from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
 from simpul_server.queue.dead_letters.letters import source_topic_of
+from simpul_server.queue.dead_letters.overflow_warnings import OverflowWarnings
 from simpul_server.queue.dead_letters.redrive_moves import RedriveMoves
 from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX, RedriveNotes, SkippedJob, first_skipped
 from simpul_server.queue.elsewhere import Elsewhere, listed_topics, visible
@@ -78,7 +79,7 @@ class Redriven(msgspec.Struct):
     child_topics: list[str] | UnsetType = UNSET
     """After a restart: the topics in which a redrive would still run dead children of the earlier runs."""
     warning: str | UnsetType = UNSET
-    """Explains `child_topics`, `refused` and `blocked`, for people."""
+    """Explains `child_topics`, `refused` and `blocked`, and reports a full topic with `drop_oldest`, for people."""
     elsewhere: Elsewhere | UnsetType = UNSET
     """Given if the request may have missed messages that are in another queue."""
     refused: int | UnsetType = UNSET
@@ -105,6 +106,7 @@ async def redrive(queues: QueueContext, request: RedriveRequest, caller: Caller)
     ids, run = checked_ids(request.ids), _Redrive(queues, request, caller)
     if request.restart:
         queues.scripts.require(capabilities.REDRIVE_RESTART)
+    overflow = await run.watch_target()
     if request.group is UNSET:
         response = await run.redrive(ids, request.max if request.ids is None else len(request.ids))
     elif request.ids is None:
@@ -117,7 +119,8 @@ async def redrive(queues: QueueContext, request: RedriveRequest, caller: Caller)
     response.child_topics = visible(caller.access, run.notes.child_topics) or UNSET
     response.refused = len(run.notes.refused) or UNSET
     response.blocked = run.blocked or UNSET
-    response.warning = " ".join(run.warnings()) or UNSET
+    overflows = await overflow.after_redrive() if response.redriven else []
+    response.warning = " ".join([*run.warnings(), *overflows]) or UNSET
     whereabouts = Whereabouts(queues, request.topic, request.subscription, caller.access)
     if request.ids is None:
         response.elsewhere = await whereabouts.of_topic(with_dead_letters=True)
@@ -138,6 +141,17 @@ class _Redrive:
         self._topic = queues.topics.get(request.topic, request.subscription)
         self._identities = CallIdentities("queue.redrive", request, request.request_id)
         self._redriven = 0
+        self._is_to_itself = request.to == request.topic and request.subscription is None
+
+    async def watch_target(self) -> OverflowWarnings:
+        """Letters that return from a dead-letter topic need no watch, because a full topic refuses them."""
+        to = self._request.to
+        if to is None or self._is_to_itself:
+            return OverflowWarnings(self._queues, self._topic, self._caller.access)
+        encode_name("to", to)
+        overflow = OverflowWarnings(self._queues, self._queues.topics.get(to), self._caller.access)
+        await overflow.before_move()
+        return overflow
 
     def warnings(self) -> Iterator[str]:
         if self.notes.child_topics:
@@ -181,15 +195,13 @@ class _Redrive:
             state="dead",
             restart=1 if request.restart else b"",
         )
-        if request.to == request.topic and request.subscription is None:
+        if self._is_to_itself:
             if not count:
                 return Redriven(0, (await state_of(queues, request.topic)).dead)
             revived = await revive()
             self._redriven += revived.kicked
             return Redriven(self._redriven, revived.left)
-        if request.to is not None:
-            encode_name("to", request.to)
-        elif count:
+        if request.to is None and count:
             self._redriven += (await revive(leaves_sent=1)).kicked
         moves = RedriveMoves(
             mover=queues.moves,

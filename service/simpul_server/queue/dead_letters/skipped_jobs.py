@@ -3,6 +3,9 @@
 import msgspec
 
 from simpul_server.queue.dead_letters.refused_letters import RefusedLetters
+from simpul_server.queue.records import Job
+from simpul_server.queue.steps.journal import Journal, Step
+from simpul_server.queue.steps.outcomes import hashes_of
 
 SKIPPED_MAX = 10_000
 """A request stops searching for other dead letters when it has skipped this many."""
@@ -57,3 +60,41 @@ class RedriveNotes:
 
 def first_skipped(reasons_by_id: dict[str, str]) -> list[SkippedJob]:
     return [SkippedJob(job_id, reason, _DETAILS[reason]) for job_id, reason in list(reasons_by_id.items())[:_SHOWN_MAX]]
+
+
+def predicted_skip(job_id: str, job: Job, journal: Journal | None) -> SkippedJob | None:
+    """What a redrive without restart would report for a dead letter. It mirrors `Redrive.journal_after`."""
+    if job.is_undone:
+        reason = "parent_undone"
+    elif job.is_superseded:
+        reason = "job_restarted"
+    elif journal and any(cleanup.released for cleanup in journal.cleanups or ()):
+        reason = "cleanup_released"
+    elif journal and _has_continued_after_failure(journal):
+        reason = "continued_after_failure"
+    else:
+        return None
+    return SkippedJob(job_id, reason, _DETAILS[reason])
+
+
+def _has_continued_after_failure(journal: Journal) -> bool:
+    """Steps that ran beside the first failure do not count, nor do sleeps and waits that began before it."""
+    failed = None
+    for step in journal.steps:
+        if failed is None:
+            failed = step if _has_failed(step) else None
+            continue
+        is_pause = not (step.children or step.failure) and step.state != "done"
+        if step.state in ("sleeping", "waiting"):
+            is_exempt = is_pause and bool(journal.concurrent_waits)  # an open call is not yet stored as a step
+        else:
+            is_exempt = is_pause and step.at_ms < failed.at_ms
+        if not is_exempt and hashes_of([step.name.encode()]) not in (failed.beside or ""):
+            return True
+    return False
+
+
+def _has_failed(step: Step) -> bool:
+    if step.children:
+        return step.state == "done" and bool(step.children.failures) and not step.children.return_failures
+    return bool(step.failure and step.failure.final)

@@ -64,7 +64,7 @@ async def cancel(queues: QueueContext, request: CancelRequest, caller: Caller) -
         reply = await queues.call(CANCEL, request, id=request.id)
     except MessageUnknown:
         raise await whereabouts.unknown(request.id) from None
-    elsewhere = await whereabouts.of_ids([request.id]) if reply.state == "dead" else UNSET
+    elsewhere = await whereabouts.of_ids([request.id], reports_gone=True) if reply.state == "dead" else UNSET
     response = Cancelled(reply.state in ("cancelled", "cancelling"), reply.state, elsewhere)
     if reply.child_topics:
         topics = reply.child_topics.split("\0")

@@ -23,6 +23,8 @@ from simpul_server.queue.admin.inspect import check_known
 from simpul_server.queue.admin.peek import StoredMessage, stored_fields
 from simpul_server.queue.admin.whereabouts import Whereabouts, unknown_message
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.dead_letters.letters import source_topic_of
+from simpul_server.queue.dead_letters.skipped_jobs import SkippedJob, predicted_skip
 from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.jobs.job_notices import ended
@@ -87,6 +89,8 @@ class Found(StoredMessage, kw_only=True):
     the family goes on. It may be some seconds out of date."""
     elsewhere: Elsewhere | UnsetType = UNSET
     """Given if the request may have missed messages that are in another queue."""
+    redrive_skip: SkippedJob | UnsetType = UNSET
+    """Given for a dead letter that a redrive without `restart` would skip."""
 
 
 _WAITING = Found(
@@ -127,6 +131,10 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
     if fields["state"] == "dead":
         whereabouts = Whereabouts(queues, request.topic, request.subscription, caller.access)
         elsewhere = await whereabouts.of_ids([request.id], reports_gone=True)
+    job = job_of(reply.job)
+    journal = _journal(reply.journal, has_results=request.step_results is not False) if reply.journal else None
+    is_moved_job = journal and reply.state in ("ready", "waiting") and source_topic_of(reply.record)
+    skip = predicted_skip(request.id, job, journal) if reply.state == "dead" or is_moved_job else None
     return Found(
         **fields | {"state": fields["state"] or reply.state},
         ahead=reply.ahead if reply.ahead >= 0 else None,
@@ -134,10 +142,11 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
         result=msgspec.Raw(reply.result) if reply.result and not is_dropped else UNSET,
         result_dropped=is_dropped,
         progress=msgspec.Raw(reply.progress) if reply.progress else UNSET,
-        journal=_journal(reply.journal, has_results=request.step_results is not False) if reply.journal else UNSET,
-        journal_dropped=job_of(reply.job).is_journal_dropped,
+        journal=journal or UNSET,
+        journal_dropped=job.is_journal_dropped,
         awaits=AwaitedJob(reply.awaited_topic or request.topic, reply.awaited_id) if reply.awaited_id else UNSET,
         elsewhere=elsewhere,
+        redrive_skip=skip or UNSET,
     )
 
 

@@ -42,7 +42,8 @@ _DETAILS = {
     "expired": "It has expired. Enqueue a new job.",
     "moved": (
         "It was moved to a dead-letter topic. Pause the deliveries of its own topic (`simpul queue pause --only "
-        "consume`), redrive the job from the dead-letter topic, rerun it in its own, and resume that."
+        "consume`), redrive the job from the dead-letter topic, rerun it in its own, and undo your pause. "
+        "Publishing must not be paused during the redrive."
     ),
     "finished_child": "It is a finished child, whose parent may have used its result. Rerun the parent.",
     "journal_dropped": "Its steps were deleted, because Redis was nearly full. Enqueue a new job.",
