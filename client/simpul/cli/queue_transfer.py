@@ -123,8 +123,11 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
     FILE is read through first, so one that is cut off or garbled changes nothing. Deliveries are paused until the whole
     file is stored. After an interruption, run it again: messages that are there already are skipped, but get the
     signals that they lack. The exit code is 1 if other messages of TOPIC have ids of the file.
+
+    TOPIC also gets the pauses of the file. To keep a pause of your own, stop the workers, import, and pause again.
     """
-    from simpul.queue.transfer import is_file_error, require_export  # noqa: PLC0415
+    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.queue.transfer import importing, is_file_error, require_export  # noqa: PLC0415
 
     origin = "standard input" if file.name == "<stdin>" else file.name
     try:
@@ -134,7 +137,7 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
     target = topic_of(topic, None, url)
     again = f"The import can be repeated: it skips what is stored. Until then, deliveries of {topic} may be paused"
     try:
-        summary = target.import_from(file, progress=_Progress("read"))
+        summary = target._client._run(importing(target, file, _Progress("read"), PrintedHints()))
     except (ValueError, OSError, SimpulError) as error:
         if is_file_error(error):
             raise Unreadable(f"{origin}: {error}") from None

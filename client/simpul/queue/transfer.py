@@ -33,6 +33,8 @@ from simpul.common.saved_text import NotUnicode, arriving_lines
 from simpul.error import SimpulError
 from simpul.errors import FieldUnknown, JournalFull, MessageUnknown, ScopeMissing, StoreNearlyFull, TopicUnknown
 from simpul.queue import schedules, topic_admin, topic_settings, topic_status
+from simpul.queue.hints import Hints
+from simpul.queue.id_parts import drop_no_change_claim
 from simpul.queue.message import Source
 from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
@@ -54,6 +56,7 @@ _READ_BYTES = 1 << 16
 _LINE_BYTES_MAX = 16 * BODY_BYTES_MAX
 _SPOOLED_BYTES = 1 << 20
 _IDS_REPORTED = 10
+_PARTLY_IMPORTED = "The import is incomplete: the topic may have settings and messages of the file, and be paused."
 _ON_ONE_LINE = bytes.maketrans(b"\r\n", b"  ")
 _POSITION = re.compile(r"messages\[(\d+)\]\.?")
 
@@ -290,8 +293,11 @@ def _read(number: int, text: str) -> _Line:
 class _Import:
     """Deliveries are paused until the whole file is stored. So a second run finds all that the first run stored."""
 
-    def __init__(self, topic: str, progress: Progress | None) -> None:
+    def __init__(self, topic: str, progress: Progress | None, hints: Hints) -> None:
         self.summary = Imported()
+        self._hints = hints
+        self._topic_before: dict[str, Any] = {}
+        """The state of the topic when the import began."""
         self._topic = topic
         self._progress = progress
         self._queues: list[tuple[_QueueName, dict[str, Any]]] = []
@@ -326,12 +332,48 @@ class _Import:
         if queue.subscription is not None:
             yield from topic_admin.subscribe(self._topic, queue.subscription, queue.idle_ms and queue.idle_ms / 1000)
             self.summary.subscriptions += 1
-        self._previous_settings.append((place, (yield from _state_of(place))["settings"]))
+        state = yield from _state_of(place)
+        if queue.subscription is None:
+            self._topic_before = state
+        self._warn_of_ending_pause(place, state["settings"], queue.settings)
+        self._previous_settings.append((place, state["settings"]))
         yield topic_status.pause(place, None, True)
         self._queues.append((place, queue.settings))
         # Only an explicit value turns key_hold off, and a topic that never had the setting exports it as null.
         settings = {name: value for name, value in queue.settings.items() if value is not None or name != "key_hold"}
         yield from _configure(place, settings)
+
+    @property
+    def has_changed_topic(self) -> bool:
+        return bool(self._queues or self.summary.subscriptions or self.summary.schedules)
+
+    def _warn_of_ending_pause(self, place: _QueueName, present: dict[str, Any], exported: dict[str, Any]) -> None:
+        sides = {"paused_in": "publishing", "paused_out": "deliveries"}
+        ending = [side for setting, side in sides.items() if present[setting] and not exported.get(setting)]
+        if ending:
+            where = f"the subscription {place.subscription!r} of " if place.subscription else ""
+            effect = ", so the held jobs will run" if "deliveries" in ending else ""
+            self._hints.warning(
+                f"When this import finishes, it ends the pause of {' and '.join(ending)} in {where}{place.name!r}"
+                f"{effect}. If you need that pause, stop the workers now, and pause again after the import."
+            )
+
+    def _warn_of_subscriptions(self) -> None:
+        """Each message returns to the queue from which it was exported, and is not copied as a publish would be."""
+        existing = self._topic_before.get("subscriptions", ())
+        imported = {place.subscription for place, _ in self._queues}
+        missed = [name for name in existing if name not in imported]
+        if missed and self._count:
+            self._hints.warning(
+                f"These subscriptions of {self._topic!r} get nothing from the import, because the file does not have "
+                f"them: {', '.join(map(repr, missed))}. Consume its messages from the topic itself, or from the "
+                "subscription from which they were exported."
+            )
+        if self.summary.subscriptions and self._topic_before.get("exists") and not existing:
+            self._hints.warning(
+                f"{self._topic!r} now has the subscriptions of the file, so consumers without a subscription get no "
+                "new messages."
+            )
 
     def _schedule(self, schedule: api_types.Schedule) -> Flow[None]:
         fields = _without_none(schedule)
@@ -421,6 +463,7 @@ class _Import:
                 _log.warning("The job %s does not get the signal %s, because its wait has timed out.", id, signal.name)
 
     def finish(self) -> Flow[None]:
+        self._warn_of_subscriptions()
         for place, settings in self._queues:
             publish, consume = bool(settings.get("paused_in")), bool(settings.get("paused_out"))
             yield topic_status.pause(place, publish, consume)
@@ -501,11 +544,23 @@ def is_file_error(error: Exception) -> bool:
     return isinstance(error, ValueError) or (isinstance(error, SimpulError) and error.status in (400, 413, 422))
 
 
-def importing(topic: Source, file: IO[bytes], progress: Progress | None) -> Flow[Imported]:
+def importing(topic: Source, file: IO[bytes], progress: Progress | None, hints: Hints | None = None) -> Flow[Imported]:
     _require_whole(topic)
-    run = _Import(topic.name, progress)
+    run = _Import(topic.name, progress, hints or Hints("import_from"))
     try:
-        for number, line, size_bytes in _lines(file, topic.name):
+        yield from _import_file(run, file, topic.name)
+    except SimpulError as error:
+        if run.has_changed_topic:
+            drop_no_change_claim(error)
+            if not is_file_error(error):
+                error._reword(f"{error.detail} {_PARTLY_IMPORTED}")
+        raise
+    return run.summary
+
+
+def _import_file(run: _Import, file: IO[bytes], topic: str) -> Flow[None]:
+    try:
+        for number, line, size_bytes in _lines(file, topic):
             yield from run.take(number, line, size_bytes)
     except ValueError as error:
         raise ValueError(f"{error}. {(yield from run.abort())}") from None
@@ -521,4 +576,3 @@ def importing(topic: Source, file: IO[bytes], progress: Progress | None) -> Flow
             run.summary.unreserved,
         )
     yield from run.finish()
-    return run.summary
