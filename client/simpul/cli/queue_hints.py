@@ -12,7 +12,7 @@ from click.core import ParameterSource
 
 from simpul.api_types import Elsewhere
 from simpul.cli.output import echo
-from simpul.cli.queue_options import topic_of
+from simpul.cli.queue_options import status_for_hint, topic_of
 from simpul.cli.shared_dead_letters import plan_redrive
 from simpul.common.shell_command import shell_command
 from simpul.errors import MessageUnknown
@@ -103,12 +103,28 @@ class PrintedHints(Hints):
         if self.operation != "rerun":
             named = {"ids": ids, "message_id": ids[0], "job_id": ids[0]}  # each command has one of these
             return [self._repeated(topic=topic, subscription=None, wait=None, **named, **_NO_SELECTORS)]
-        return [
-            self.command("pause", **self._own_queue(), only="consume"),
-            self.command("redrive", topic=topic, ids=ids),
-            self._repeated(ids=tuple(moved_ids), dry_run=False, **_NO_SELECTORS),
-            self.command("resume", **self._own_queue()),
-        ]
+        return self._rerun_of_moved_jobs(topic, moved_ids)
+
+    def _rerun_of_moved_jobs(self, topic: str, moved_ids: dict[str, str]) -> list[str]:
+        """The redrive needs publishing, and no worker may get a job before its rerun. Present pauses are kept."""
+        own = self._own_queue()
+        statuses = {
+            subscription: status_for_hint(topic_of(own["topic"], subscription, self._context.params["url"]))
+            for subscription in dict.fromkeys((None, own["subscription"]))
+        }
+        commands = [self.command("redrive", topic=topic, ids=tuple(moved_ids.values()))]
+        for subscription, status in statuses.items():
+            if status and status.publish_paused:
+                self.warning("publishing is paused. These commands allow it for the redrive, for other publishers too")
+                publishing = {**own, "subscription": subscription, "only": "publish"}
+                commands = [self.command("resume", **publishing), *commands, self.command("pause", **publishing)]
+        commands.append(self._repeated(ids=tuple(moved_ids), dry_run=False, **_NO_SELECTORS))
+        own_status = statuses[own["subscription"]]
+        if own_status is None:
+            self.warning("the topic's pauses could not be read. If deliveries must stay paused, omit the last command")
+        elif own_status.consume_paused:
+            return commands
+        return [self.command("pause", **own, only="consume"), *commands, self.command("resume", **own, only="consume")]
 
     def _for_dead_letter_topic(self, topic: str) -> list[str]:
         """Other topics may send their letters there too, so no suggested command removes, diverts or restarts any."""

@@ -10,6 +10,7 @@ import click
 import msgspec
 
 from simpul.cli.data_input import has_pending_input, single_value
+from simpul.cli.job_waits import describe_wait, explain_kick
 from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import as_line, compact, echo, one_line
 from simpul.cli.queue_dead_letters import explain_unmatched_ids, print_count
@@ -57,7 +58,7 @@ def find(
         response = source._client._run(finding(source, message_id, wait or 0))
     state, ahead, message = found(response, msgspec.Raw)
     signals = _awaited_signals(response) if state == "delayed" else []
-    awaited = list(map(_describe_wait, _open_steps(response))) if state == "delayed" else []
+    awaited = list(map(describe_wait, _open_steps(response))) if state == "delayed" else []
     run_ms = {step.name: step.run_ms for step in _steps(response) if step.run_ms}
     run_times = [f"{compact(name)}: {ms / 1000:.3f} s" for name, ms in run_ms.items()]
     if as_json:
@@ -138,15 +139,6 @@ def _open_steps(response: bytes) -> list[Step]:
 def _awaited_signals(response: bytes) -> list[str]:
     waits = [step for step in _open_steps(response) if step.state == "waiting" and not step.children]
     return list(dict.fromkeys(name for step in waits for name in step.signals or [step.name]))
-
-
-def _describe_wait(step: Step) -> str:
-    until = f", until {in_utc(step.until_ms / 1000)}" if step.until_ms else ""
-    if step.children:
-        return f"children {compact(step.name)}: {step.children.count} in {step.children.topic}"
-    if step.state == "sleeping":
-        return f"{'backoff of step' if step.failure else 'sleep'} {compact(step.name)}{until}"
-    return f"signal {' or '.join(map(compact, step.signals or [step.name]))}{until}"
 
 
 @click.command()
@@ -236,6 +228,7 @@ def cancel(
     """
     from simpul.cli.cancel_by_key import cancel_by_key  # noqa: PLC0415
     from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.redriven_copies import report_copies  # noqa: PLC0415
     from simpul.errors import MessageUnknown  # noqa: PLC0415
     from simpul.queue.topic_admin import cancel_state  # noqa: PLC0415
 
@@ -252,6 +245,7 @@ def cancel(
             state = source._client._run(cancel_state(source, message_id, hints))
         except MessageUnknown as error:
             hints.unknown(error)
+            hints.warning(f"if {message_id} died and was redriven with --to, a copy may still run there under a new id")
             has_failed = True
             continue
         if state in ("cancelled", "cancelling"):
@@ -259,6 +253,8 @@ def cancel(
         else:
             echo(f"simpul: {message_id} is not cancelled: it was {state} before.", err=True)
             has_failed = True
+    if ids:
+        report_copies(source, ids)
     sys.exit(int(has_failed))
 
 
@@ -273,7 +269,8 @@ def kick(
 ) -> None:
     """Make delayed messages ready now, and print how many. It needs at least one ID.
 
-    This does not end a sleep or a wait of a durable job: that job is counted, runs, and is delayed again.
+    This does not end a sleep or a wait of a durable job: that job is counted, runs, and is delayed again. Ordering
+    keys, rates and pauses apply, too. For the first 100 IDs, standard error says what still holds a job.
 
     \b
     Example:
@@ -288,7 +285,8 @@ def kick(
     source, hints = topic_of(topic, subscription, url), PrintedHints(ids)
     count = source._client._run(kicking(source, ids, hints))
     print_count(source, count, None, hints)
-    explain_unmatched_ids(ids, count, "delayed message")
+    rate_held = explain_kick(source, ids)
+    explain_unmatched_ids(ids, count + rate_held, "delayed message")
 
 
 @click.command()

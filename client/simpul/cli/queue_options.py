@@ -12,6 +12,7 @@ import msgspec
 
 from simpul.cli.options import client
 from simpul.cli.output import echo
+from simpul.error import SimpulError
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
@@ -60,6 +61,13 @@ def check_topic_name(source: Topic) -> None:
 
     with suppress(ScopeMissing):  # the key of the user may do what was asked, and no more
         warn_if_wrong_topic(source.name, source.status())
+
+
+def status_for_hint(source: Topic) -> TopicStatus | None:
+    try:
+        return source.status()
+    except SimpulError:  # the API key may not allow it, and a hint must not change the exit code
+        return None
 
 
 def warn_if_wrong_topic(name: str, status: TopicStatus) -> None:

@@ -2,13 +2,16 @@
 
 import itertools
 import shlex
+from pathlib import Path
 from typing import Any
 
 import pytest
 from click.testing import CliRunner
-from simpul import Simpul, SimpulError
+from simpul import Simpul, SimpulError, Topic
 from simpul.cli import queue_options
 from simpul.cli.main import cli
+from simpul.errors import StoreNearlyFull, StoreOutOfMemory
+from simpul.queue.transfer import importing
 
 from tests.client.api_keys import create_key
 from tests.harness.support import NodeProcess, wait_until
@@ -31,11 +34,15 @@ def queue(*words: str, code: int = 0, answer: str = "y"):
     return done
 
 
-def follow(done) -> list[str]:
-    """Runs the suggested commands, and returns their outputs."""
+def suggested_commands(done) -> list[list[str]]:
     lines = [line for line in done.stderr.splitlines() if line.startswith("  simpul queue ")]
     assert lines, done.stderr
-    return [queue(*shlex.split(line)[2:]).stdout for line in lines]
+    return [shlex.split(line)[2:] for line in lines]
+
+
+def follow(done) -> list[str]:
+    """Runs the suggested commands, and returns their outputs."""
+    return [queue(*command).stdout for command in suggested_commands(done)]
 
 
 def take(node: NodeProcess, topic: str) -> dict[str, Any]:
@@ -328,3 +335,149 @@ def test_commands_in_sentences_can_be_pasted(sp: Simpul, name) -> None:
         command = queue(*words, "--", topic.name).stderr.rpartition("simpul queue ")[2]
         assert "check its name" not in queue(*shlex.split(command)).stderr
     assert topic.status().consume_paused
+
+
+@pytest.mark.parametrize("subscription", [None, "mails"])
+@pytest.mark.parametrize("only", [[], ["--only=publish"], ["--only=consume"]], ids=str)
+def test_suggested_rerun_works_on_a_paused_topic_and_keeps_the_pause(
+    sp: Simpul, node: NodeProcess, name, only: list[str], subscription: str | None
+) -> None:
+    topic, grave = sp.topic(name()), sp.topic(name())
+    source = topic.subscribe(subscription) if subscription else topic
+    source.configure(dead_letter_topic=grave.name, keep=600)
+    topic.publish(1, id="j")
+    place = {"topic": topic.name, "subscription": subscription}
+    receipt = node.ok("/queue/consume", **place)["receipt"]
+    node.ok("/queue/step", **place, receipt=receipt, name="price", result=1)
+    node.ok("/queue/bury", **place, receipt=receipt)
+    wait_until(lambda: grave.status().ready and not source.status().dead, "the letter has moved")
+    selector = [f"--subscription={subscription}"] if subscription else []
+    for words in ([], selector):
+        queue("pause", topic.name, *words, *only)
+
+    def pauses() -> list[tuple[bool, bool]]:
+        return [(status.publish_paused, status.consume_paused) for status in (topic.status(), source.status())]
+
+    before = pauses()
+    done = queue("rerun", topic.name, *selector, "--id=j", "--step=price", code=1)
+    for command in suggested_commands(done):
+        queue(*command)
+        assert source.status().consume_paused or only == ["--only=publish"], command
+    found = node.ok("/queue/find", **place, id="j")
+    assert (found["state"], found["journal"]["steps"], pauses()) == ("ready", [], before)
+
+
+@pytest.mark.parametrize("wait", ["sleep", "signal", "backoff of step"])
+def test_kick_names_the_wait_that_it_does_not_end(node: NodeProcess, name, wait: str) -> None:
+    topic = name()
+    node.ok("/queue/publish", topic=topic, id="j", data=1)
+    step = {**take(node, topic), "name": "s"}
+    if wait == "backoff of step":
+        node.ok("/queue/fail-step", **step, attempt=1, type="OSError", error="down", retry_in_ms=600_000)
+        node.ok("/queue/suspend", **step, kind="retry")
+    else:
+        node.ok("/queue/suspend", **step, kind="wait" if wait == "signal" else "sleep", duration_ms=600_000)
+    done = queue("kick", topic, "j")
+    assert done.stdout == "1\n"
+    assert f'{wait} "s"' in done.stderr
+
+
+def test_kick_says_that_a_key_or_a_pause_holds_the_job(sp: Simpul, name) -> None:
+    topic = sp.topic(name())
+    for job_id, key in (("first", "k"), ("second", "k"), ("other", None)):
+        topic.publish(1, id=job_id, key=key, delay=3600)
+    assert queue("kick", topic.name, "first").stderr == ""
+    assert "ordering key" in queue("kick", topic.name, "second").stderr
+    topic.pause()
+    assert "are paused" in queue("kick", topic.name, "other").stderr
+    topic.resume()
+    assert [message.id for message in topic.consume(3)] == ["first", "other"]
+
+
+def test_kick_says_that_key_rate_holds_the_job(sp: Simpul, name) -> None:
+    topic = sp.topic(name(), key_rate=1, per=600)
+    topic.publish(1, key="k")
+    topic.consume()[0].ack()
+    topic.publish(2, id="j", key="k", delay=3600)
+    for count in ("1\n", "0\n"):
+        done = queue("kick", topic.name, "j")
+        assert (done.stdout, "key_rate" in done.stderr, "matched no" in done.stderr) == (count, True, False)
+        assert topic.consume() == []
+
+
+def test_cancel_names_the_copy_that_was_redriven_while_its_id_was_taken(sp: Simpul, node: NodeProcess, name) -> None:
+    topic, grave = move(sp, node, name)
+    for job_id in ("j", "j~draft", "other"):
+        topic.publish(2, id=job_id)
+    grave.redrive()
+    assert queue("cancel", topic.name, "other").stderr == ""
+    done = queue("cancel", topic.name, "j")
+    assert (done.stdout, "may still run" in done.stderr) == ("j: cancelled\n", True)
+    follow(done)
+    assert [message.id for message in topic.consume(3)] == ["j~draft"]
+
+
+def test_cancel_of_a_job_that_is_not_kept_says_that_a_copy_may_run(sp: Simpul, node: NodeProcess, name) -> None:
+    topic = sp.topic(name())
+    bury(node, topic.name, "j")
+    topic.redrive(to=name())
+    assert "copy may still run" in queue("cancel", topic.name, "j", code=1).stderr
+
+
+def exported(topic: Topic, folder: Path) -> str:
+    """The path of an export with one message."""
+    topic.publish(1)
+    path = str(folder / "topic.jsonl")
+    queue("export", topic.name, path)
+    return path
+
+
+@pytest.mark.parametrize("words", ["", "--only=publish", "--only=consume", "--subscription=mails"])
+def test_import_says_first_that_it_ends_a_pause(sp: Simpul, name, tmp_path: Path, words: str) -> None:
+    old, new = sp.topic(name()), name()
+    old.subscribe("mails")
+    path = exported(old, tmp_path)
+    assert queue("import", new, path).stderr.startswith("simpul: imported")
+    queue("pause", new, *words.split())
+    assert "ends the pause" in queue("import", new, path).stderr.splitlines()[0]
+    for topic in (old.name, new):
+        queue("pause", topic, *words.split())
+    queue("export", old.name, path)
+    assert "ends the pause" not in queue("import", new, path).stderr
+
+
+@pytest.mark.parametrize("in_file", [[], ["mails"]], ids=str)
+def test_import_names_the_subscriptions_that_get_nothing(sp: Simpul, name, tmp_path: Path, in_file: list[str]) -> None:
+    old, new = sp.topic(name()), sp.topic(name())
+    for topic, subscription in itertools.product((old, new), in_file):
+        topic.subscribe(subscription)
+    audit = new.subscribe("audit")
+    errors = queue("import", new.name, exported(old, tmp_path)).stderr
+    assert ("get nothing" in errors, "'audit'" in errors, "mails" in errors) == (True, True, False)
+    assert audit.status().ready == 0
+
+
+def test_import_says_that_its_subscriptions_divert_new_messages(sp: Simpul, name, tmp_path: Path) -> None:
+    old, new = sp.topic(name()), sp.topic(name())
+    old.subscribe("mails")
+    new.publish(1)
+    assert "no new messages" in queue("import", new.name, exported(old, tmp_path)).stderr
+    new.publish(2)
+    assert new.status().ready == 1
+
+
+@pytest.mark.parametrize("refusal", [StoreNearlyFull, StoreOutOfMemory])
+def test_import_that_has_changed_settings_does_not_say_that_nothing_was_changed(
+    sp: Simpul, name, tmp_path: Path, refusal: type[SimpulError]
+) -> None:
+    old, new = sp.topic(name(), max_deliveries=9), sp.topic(name())
+    with Path(exported(old, tmp_path)).open("rb") as file:
+        requests = importing(new, file, None)
+        request = next(requests)
+        while request.path != "/queue/import":
+            request = requests.send(sp._call(request))
+        with pytest.raises(refusal) as refused:
+            requests.throw(refusal("Redis is full. Nothing was changed.", "Retry."))
+    assert (new.status().consume_paused, new.status().settings["max_deliveries"]) == (True, 9)
+    assert "Nothing was changed" not in str(refused.value)
+    assert "settings" in str(refused.value)

@@ -1,0 +1,81 @@
+"""Says what a job waits for, and why a kicked job does not run now."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from simpul.cli.output import compact, echo
+from simpul.cli.queue_options import in_utc, status_for_hint
+from simpul.error import SimpulError
+
+if TYPE_CHECKING:
+    from simpul.api_types import Found, Step
+    from simpul.blocking.topic import Topic
+
+_EXPLAINED_MAX = 100
+"""The most ids of one kick that are explained. Each takes a request."""
+
+
+def describe_wait(step: Step) -> str:
+    until = f", until {in_utc(step.until_ms / 1000)}" if step.until_ms else ""
+    if step.children:
+        return f"children {compact(step.name)}: {step.children.count} in {step.children.topic}"
+    if step.state == "sleeping":
+        return f"{'backoff of step' if step.failure else 'sleep'} {compact(step.name)}{until}"
+    return f"signal {' or '.join(map(compact, step.signals or [step.name]))}{until}"
+
+
+def explain_kick(source: Topic, ids: tuple[str, ...]) -> int:
+    """Prints what still holds these jobs. Returns how many are delayed by `key_rate`, which a kick does not count."""
+    status = status_for_hint(source)
+    if status is None:
+        return 0
+    jobs = _find_all(source, list(dict.fromkeys(ids))[:_EXPLAINED_MAX])
+    pending = [job for job in jobs if job.state in ("ready", "delayed", "waiting", "inflight")]
+    rate_held = 0
+    for job in pending:
+        waits = ", ".join(map(describe_wait, _lasting_waits(job)))
+        has_key_rate = bool(job.message.key and status.settings.get("key_rate"))
+        if waits:
+            echo(f"simpul: {job.id} goes on waiting, because a kick does not end its wait: {waits}", err=True)
+        elif job.state == "waiting":
+            echo(f"simpul: {job.id} does not run now: it waits for {_blocker_of(job)}", err=True)
+        elif has_key_rate and job.state != "inflight":
+            rate_held += job.state == "delayed"
+            echo(f"simpul: {job.id} runs only when key_rate allows it. A kick does not lift that limit", err=True)
+    if pending and status.consume_paused:
+        echo(f"simpul: deliveries of {source.name} are paused, so no job starts until you resume them", err=True)
+    return rate_held
+
+
+def _find_all(source: Topic, ids: list[str]) -> list[Found]:
+    from simpul.api_types import FindRequest, Found  # noqa: PLC0415
+    from simpul.errors import MessageUnknown  # noqa: PLC0415
+    from simpul.transport.call import call  # noqa: PLC0415
+
+    jobs = []
+    for job_id in ids:
+        request = FindRequest(id=job_id, topic=source.name, subscription=source.subscription)
+        try:
+            jobs.append(msgspec.json.decode(source._client._call(call(request, is_optional=True)).body, type=Found))
+        except MessageUnknown:
+            continue
+        except (SimpulError, msgspec.DecodeError):  # the kick has succeeded, and a hint must not change the exit code
+            break
+    return jobs
+
+
+def _lasting_waits(job: Found) -> list[Step]:
+    steps = job.journal.steps if job.journal else []
+    open_steps = [step for step in steps if step.state in ("sleeping", "waiting")]
+    return [step for step in open_steps if not step.until_ms or step.until_ms > job.now_ms]
+
+
+def _blocker_of(job: Found) -> str:
+    if job.awaits:
+        return f"the job {job.awaits.id} in {job.awaits.topic}"
+    if job.message.key:
+        return f"earlier jobs, such as those of its ordering key {compact(job.message.key)}"
+    return "its batch or for cleanups"
