@@ -176,6 +176,8 @@ def test_dead_job_names_its_failed_step_and_explains_the_repairs(page: Page, nod
     is_outside = fail in (caught, quoting)
     sentence = "Its last stored step is “charge”." if is_outside else f"It failed in the step “{ODD_STEP}”."
     expect(page.get_by_role("status")).to_contain_text(sentence)
+    failed = ["optional", ODD_STEP] if fail is retrying else [ODD_STEP]
+    expect(page.locator(".timeline li:has(.is-failed) .label")).to_have_text([] if is_outside else failed)
     expect(page.locator(".repairs dt")).to_have_text(["Redrive", "Rerun", "Restart", "Publish a copy"])
 
 
@@ -184,6 +186,7 @@ def test_dead_job_of_a_typescript_worker_names_its_failed_step(page: Page, node:
     node.ok("/queue/bury", **start(node, "fails-in-node", "order"), traceback=trace)
     open_page(page, "topics", "fails-in-node", "job", "order")
     expect(page.get_by_role("status")).to_contain_text("It failed in the step “ship”.")
+    expect(page.locator(".timeline li:has(.is-failed) .label")).to_have_text(["ship"])
 
 
 def test_grouped_cut_quoting_and_javascript_tracebacks_begin_at_the_error(page: Page) -> None:

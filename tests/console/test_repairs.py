@@ -6,7 +6,7 @@ import shlex
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.console.helpers import open_page, ready_count, start
+from tests.console.helpers import HOUR_MS, changed_response, open_page, ready_count, start
 from tests.harness.support import NodeProcess, wait_until
 
 pytestmark = pytest.mark.slow
@@ -158,3 +158,29 @@ def test_pause_names_the_subscriptions_that_keep_delivering(page: Page, node: No
     confirm(page, "Pause", "'mails'")
     node.ok("/queue/unsubscribe", topic="fanned", subscription="mails")
     node.ok("/queue/delete", topic="fanned")
+
+
+@pytest.mark.parametrize("mark", ["is_undone", "is_superseded"])
+def test_redrive_and_restart_are_disabled_for_a_job_that_both_would_skip(
+    page: Page, node: NodeProcess, mark: str
+) -> None:
+    journal = {"steps": [{"name": "s", "state": "done", "result": 1, "at_ms": 2}], "signals": [], "errors": []}
+    now_ms = node.ok("/queue/peek", topic=mark)["now_ms"]
+    job = {"id": "j", "data": 1, "state": "dead", "published_ms": 1, "until_ms": now_ms, "journal": journal}
+    node.ok("/queue/import", topic=mark, messages=[job | {"headers": {"simpul-saga": f'{{"{mark}":true}}'}}])
+    (skipped,) = node.ok("/queue/redrive", topic=mark, restart=True)["skipped_jobs"]
+    open_page(page, "topics", mark, "job", "j")
+    for label in ("Redrive", "Restart"):
+        expect(page.get_by_role("button", name=label)).to_be_disabled()
+    expect(page.locator(".repairs")).to_contain_text(skipped["detail"])
+    node.ok("/queue/delete", topic=mark)
+
+
+def test_chart_gives_the_age_of_its_last_known_count(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/bury", **start(node, "counted", "j"))
+    present = node.get("/queues/history?topic=counted").json["moments"][-1]
+    moments = [present | {"at_ms": present["at_ms"] - 2.5 * HOUR_MS, "dead": 2}]
+    with changed_response(page, "**/queues/history?*", moments=moments):
+        open_page(page, "topics", "counted", "dead")
+        expect(page.get_by_role("figure").filter(has_text="Dead letters 2")).to_contain_text("2 h ago")
+    node.ok("/queue/delete", topic="counted")

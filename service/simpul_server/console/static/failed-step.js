@@ -34,3 +34,9 @@ export function failedStepOf(job) {
   const last = steps.findLast((step) => !isOpen(step));
   return last ? `Its last stored step is “${last.name}”.` : "";
 }
+
+/** The name of the plain step in which a job has died. The journal has no entry for such a step. */
+export function unstoredFailedStepOf(job) {
+  const name = markedStepOf(failureOf(job).traceback ?? "");
+  return job.journal?.steps.some((step) => step.name === name) ? undefined : name;
+}

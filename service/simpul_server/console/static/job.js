@@ -4,7 +4,7 @@ import { html } from "./vendor/htm-preact.js";
 import { parse, post, stringify } from "./api.js";
 import { Hints } from "./hints.js";
 import { Cancel } from "./cancel.js";
-import { failedStepOf } from "./failed-step.js";
+import { failedStepOf, unstoredFailedStepOf } from "./failed-step.js";
 import { History, UNFINISHED } from "./history.js";
 import { ForSome, RESTART_EFFECT, RedriveSome, describe, failureOf, isMovedLetter, listOf, redrive, sourceOf } from "./messages.js";
 import { Action, Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, preciseDuration, titleOf, useLive } from "./parts.js";
@@ -19,6 +19,7 @@ const RELATIONS = /^(parent-(topic|subscription|id)|cleanup-(of|name|cause))$/;
 const CALL_EVERY_MS = 30_000;
 
 const isRedrivable = (job) => listOf(job) === "dead" || isMovedLetter(job, job.state);
+const isRestartSkipped = (job) => ["parent_undone", "job_restarted"].includes(job.redrive_skip?.reason);
 
 function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, awaits, journal, message }, isRetried) {
   switch (state) {
@@ -113,15 +114,15 @@ function Actions({ about, job, onDone }) {
   return html`<div class="actions">
     ${signals.length > 0 && html`<${SendSignal} about=${about} id=${id} names=${signals} onDone=${onDone} />`}
     ${isDead && html`<${RedriveSome} about=${about} state=${listOf(job)} rows=${[job]} onDone=${onDone} />`}
-    ${isDead && journal && html`<${Action} danger label="Restart" question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} run=${() => redrive({ ...about, ids: [id], restart: true })} onDone=${onDone} />`}
+    ${isDead && journal && html`<${Action} danger label="Restart" disabled=${isRestartSkipped(job)} question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} run=${() => redrive({ ...about, ids: [id], restart: true })} onDone=${onDone} />`}
     ${UNFINISHED.includes(state) && html`<${Cancel} about=${about} id=${id} onDone=${onDone} />`}
     <${ForSome} about=${about} state=${listOf(job)} ids=${[id]} onDone=${onDone} />
     <${Action} label="Publish a copy" question="Publish a new message with this content? The old one stays where it is." fields=${[{ name: "data", title: "JSON", value: stringify(message.data, 2), isLong: true }]} run=${copy} />
   </div>`;
 }
 
-function redriveEffectOf({ journal }) {
-  if (journal?.cleanups?.some((cleanup) => cleanup.released)) return "skips this job, because its cleanups may have undone its work.";
+function redriveEffectOf({ journal, redrive_skip }) {
+  if (redrive_skip) return `would skip this job. ${redrive_skip.detail}`;
   return journal ? "continues this job where it failed. Finished steps do not run again." : "delivers this message again.";
 }
 
@@ -138,7 +139,7 @@ function Repairs({ about, job }) {
   const lines = [
     isDead && ["Redrive", redriveEffectOf(job)],
     job.journal?.steps.length > 0 && !isMovedLetter(job, job.state) && ["Rerun", "at a step of the history, runs that step and the later ones again. It first checks whether it can."],
-    isDead && job.journal && ["Restart", "runs this job from its beginning. Every step runs again."],
+    isDead && job.journal && ["Restart", isRestartSkipped(job) ? "would skip this job, too." : "runs this job from its beginning. Every step runs again."],
     ["Publish a copy", copyEffectOf(about, job)],
   ];
   return html`<dl class="facts repairs">${lines.filter(Boolean).map(([title, effect]) => html`<dt>${title}</dt><dd>${effect}</dd>`)}</dl>`;
@@ -153,7 +154,7 @@ function Details({ about, job, onDone }) {
     ["Progress", json(job.progress)],
     ["Last error", error && !errorFirst(traceback ?? "").includes(error) && html`<pre class="json"><${Whole}>${error}<//></pre>`],
     ["Traceback", traceback && html`<${Traceback} text=${traceback} />`],
-    ["Timeline", job.journal?.steps.length > 0 && html`<${Timeline} job=${job} />`],
+    ["Timeline", (job.journal?.steps.length > 0 || unstoredFailedStepOf(job)) && html`<${Timeline} job=${job} />`],
     ["History", job.journal_dropped ? html`<p>Its steps and signals were deleted when it finished, because Redis was nearly full.</p>` : job.journal && html`<${History} about=${about} job=${job} onDone=${onDone} />`],
     ["Data", html`<${Json} value=${job.message.data} />`],
     ["Headers", json(job.message.headers)],

@@ -152,11 +152,11 @@ function sourcesOf(letters) {
   return titles.slice(0, SOURCES_SHOWN).join(", ") + (hidden > 0 ? ` and ${hidden} more` : "");
 }
 
-/** The button that redrives these rows of a list, which are all dead or all moved letters. */
+/** The button that redrives these rows of a list, which are all dead or all moved letters. It needs a row that is not known to be skipped. */
 export function RedriveSome({ about, state, rows, suffix = "", onDone }) {
   const ids = rows.map((row) => row.id);
   const question = state === "dead" ? `Deliver ${namesOf(ids)} again?` : `Send ${namesOf(ids)} back to ${sourcesOf(rows)}?`;
-  return html`<${Redrive} label=${`Redrive${suffix}`} question=${question} which=${{ ...about, ids }} onDone=${onDone} disabled=${!ids.length} />`;
+  return html`<${Redrive} label=${`Redrive${suffix}`} question=${question} which=${{ ...about, ids }} onDone=${onDone} disabled=${rows.every((row) => row.redrive_skip)} />`;
 }
 
 /** The other buttons for the messages with these `ids`, all in one state. `suffix` ends each label. */

@@ -219,11 +219,22 @@ const AXIS_STEPS = Array.from({ length: 16 }, (_, at) => [1, 2, 5].map((digit) =
 /** The end of an axis: a round number, so that there is a label above 0. */
 const topOfAxis = (highest) => (highest > 0 ? AXIS_STEPS.find((step) => step >= highest) : 1);
 
+/** How old a chart's figures are. It goes on counting between loads, because the lists beside a chart are loaded more often. */
+function Age({ atMs }) {
+  const [, setTick] = useState();
+  useEffect(() => {
+    const timer = setInterval(() => setTick(Date.now()), EVERY_MS);
+    return () => clearInterval(timer);
+  }, []);
+  return html`<small class="quiet" title=${moment(atMs)}>Measured ${duration(Date.now() - atMs)} ago</small>`;
+}
+
 /** `times` in ms. `lines`: the title of each, and its value at each time; null where nothing is known. The values are
  * counts unless `isRate` is set. */
 export function Chart({ times, lines, isRate = false }) {
   const place = useRef();
   const latest = lines.map(([, values]) => values.findLast((item) => item != null));
+  const latestMs = times.findLast((_, at) => lines.some(([, values]) => values[at] != null));
   useEffect(() => {
     const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name);
     const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { show: false } };
@@ -256,5 +267,6 @@ export function Chart({ times, lines, isRate = false }) {
     };
   }, [times]);
   return html`<figure><figcaption>${lines.map(([title], at) => html`<span>${title} <strong>${latest[at] == null ? "–" : count(latest[at])}</strong></span>`)}</figcaption>
-    <div ref=${place} role="img" aria-label=${lines.map(([title], at) => `${title} over time; now ${latest[at] ?? "unknown"}`).join(". ")}></div></figure>`;
+    <div ref=${place} role="img" aria-label=${lines.map(([title], at) => `${title} over time; now ${latest[at] ?? "unknown"}`).join(". ")}></div>
+    ${latestMs !== undefined && html`<${Age} atMs=${latestMs} />`}</figure>`;
 }

@@ -1,6 +1,7 @@
 // A bar for each step, sleep and wait of a durable job, on one time axis.
 
 import { html } from "./vendor/htm-preact.js";
+import { unstoredFailedStepOf } from "./failed-step.js";
 import { UNITS, preciseDuration } from "./parts.js";
 import { isOpen } from "./waits.js";
 
@@ -50,7 +51,7 @@ function ticksOf(totalMs) {
 
 function Row({ step, fromMs, lengthMs, axis }) {
   const isTimed = lengthMs !== undefined;
-  const description = `${kindOf(step)}, ${isTimed ? "began" : "stored"} after ${preciseDuration(fromMs - axis.fromMs)}`;
+  const description = `${kindOf(step)}, ${isTimed ? "began" : "ended"} after ${preciseDuration(fromMs - axis.fromMs)}`;
   const place = { left: axis.shareOf(fromMs - axis.fromMs), width: axis.shareOf(lengthMs ?? 0) };
   return html`<li class="lane">
     <span class=${step.nested ? "label nested" : "label"}>${step.name}</span>
@@ -60,11 +61,13 @@ function Row({ step, fromMs, lengthMs, axis }) {
 }
 
 export function Timeline({ job }) {
-  const { steps, signals } = job.journal;
+  const { steps = [], signals = [] } = job.journal ?? {};
   const { fromMs, toMs } = spanOfJob(job);
   const totalMs = Math.max(toMs - fromMs, 1);
   const axis = { fromMs, shareOf: (ms) => `${(100 * ms) / totalMs}%` };
   const rows = steps.map((step) => ({ step, ...spanOfStep(step, signals, toMs) })).sort((row, other) => row.fromMs - other.fromMs);
+  const failedName = unstoredFailedStepOf(job);
+  if (failedName) rows.push({ step: { name: failedName, failure: { final: true } }, fromMs: toMs });
   const hasUntimed = rows.some(({ lengthMs }) => lengthMs === undefined);
   return html`<div class="timeline" tabindex="0" role="group" aria-label="Steps by their start">
       <div class="lane axis" aria-hidden="true">
