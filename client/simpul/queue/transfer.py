@@ -572,7 +572,8 @@ def _import_file(run: _Import, file: IO[bytes], topic: str) -> Flow[None]:
     if run.summary.unreserved:
         _log.warning(
             "Redis had no room to reserve memory for the end of %d imported messages. If they fail or are kept, they "
-            "may take Redis above maxmemory: raise it by about 450 bytes for each, or let them drain in parts.",
+            "may take Redis above maxmemory: raise it on every server by about 450 bytes for each, or let them drain "
+            "in parts.",
             run.summary.unreserved,
         )
     yield from run.finish()
