@@ -46,6 +46,10 @@ interface PgEmitter {
 /** A connection of pg, or an object that wraps one. */
 interface PgHandle {
   getTransactionStatus?(): string | null;
+  /** Whether pg sends a query before the previous one has ended. */
+  pipeline?: boolean;
+  /** The connection of pg-native. Older versions lack `getTransactionStatus`, which makes pg's own method throw. */
+  native?: PgHandle;
   /** In a transaction of Drizzle. */
   session?: { client?: PgHandle };
   /** In an entity manager of TypeORM. */
@@ -80,7 +84,8 @@ export function hasAutocommitted(transaction: OutboxDatabase): boolean {
   if (!["pg", "Drizzle"].includes(libraryOf(transaction))) return false;
   const handle = transaction as PgHandle;
   const connection = handle.session?.client ?? (handle.queryRunner ?? handle).databaseConnection ?? handle;
-  return connection.getTransactionStatus?.() === PG_STATUS_IDLE;
+  if (connection.pipeline === true) return false; // the status may already be that of a later COMMIT
+  return (connection.native ?? connection).getTransactionStatus?.() === PG_STATUS_IDLE;
 }
 
 export function poolOf(database: OutboxDatabase): Pool {
