@@ -62,7 +62,7 @@ export class OnDemandPublisher {
     if (refusal && !handled.has(row.id)) throw refusal;
   }
 
-  /** A row that is not due was published by a relay. */
+  /** Publishes the row if its check is due. Otherwise a relay has already published it. */
   private async publishIfDue({ topic, id, enqueuedAt }: Enqueued): Promise<boolean> {
     const row = (await this.reads.add(topic, { topic, id, enqueuedAt })).get(id);
     if (!row) return false;
@@ -103,12 +103,13 @@ export class OnDemandPublisher {
     const demandedIds = new Set(demanded.map(({ id }) => id));
     const isNeeded = ({ row, job }: Missing) =>
       job.key ? row.enqueuedAt <= (timeByKey.get(job.key) ?? -Infinity) : demandedIds.has(row.id);
+    const isForOwnJob = demands.some(({ includesRow }) => !includesRow);
     const handled = new Set<string>();
     for (let start = 0; start < selected.length; start += BATCH_SIZE) {
       const ids = new Set(selected.slice(start, start + BATCH_SIZE).map(({ id }) => id));
       const rows = await this.store.read(topic, [...ids], Infinity);
       const missing = this.readable(rows.filter(({ isUnpublished }) => isUnpublished)).filter(isNeeded);
-      const { handled: count, refusal } = await this.publishRows(topic, missing);
+      const { handled: count, refusal } = await this.publishRows(topic, missing, isForOwnJob);
       for (const { row } of missing.slice(0, count)) handled.add(row.id);
       if (!refusal) continue;
       const refused = [...missing.slice(count).map(keyed), ...selected.slice(start + BATCH_SIZE)];
@@ -118,12 +119,20 @@ export class OnDemandPublisher {
     return { handled, refusedSince: new Map() };
   }
 
-  private async publishRows(topic: string, missing: Missing[]): Promise<{ handled: number; refusal?: Error }> {
+  /**
+   * An API key without `queue:read` cannot check the topic's room, so its rows are left to a relay. The exception is
+   * `isForOwnJob`: the job that `enqueue` has returned must work without a relay, as an ordinary enqueue does.
+   */
+  private async publishRows(
+    topic: string,
+    missing: Missing[],
+    isForOwnJob: boolean,
+  ): Promise<{ handled: number; refusal?: Error }> {
     if (missing.length === 0) return { handled: 0 };
     const lookup = new Lookup(this.transport, topic);
     const outcome = await this.publisher.publishMissing(lookup, missing).catch((error: unknown) => {
-      if (asSimpulError(error).status !== 403) throw error;
-      return this.publisher.publishAll(topic, missing, 0); // the API key may publish, but not read the topic's settings
+      if (!isForOwnJob || asSimpulError(error).status !== 403) throw error;
+      return this.publisher.publishAll(topic, missing, 0);
     });
     // The cluster has these jobs. If their rows stay due, a relay publishes them again, which adds nothing.
     await this.postpone(topic, missing.slice(0, outcome.handled)).catch(() => {});
