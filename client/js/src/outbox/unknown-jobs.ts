@@ -81,9 +81,11 @@ export function unlessAborted<Result>(work: Promise<Result>, signal?: AbortSigna
   });
 }
 
+/** Until when to repeat the request. If an outbox was not searched, a relay may still publish a row from it. */
 function retryDeadline(findings: Finding[], { deadline, awaitsJob }: Wait, relayDeadline: number): number {
   if (findings.some(({ kind }) => kind === "waiting")) return deadline;
-  if (awaitsJob && findings.some(({ kind }) => kind === "unused")) return Math.min(deadline, relayDeadline);
+  const mayHaveRow = findings.some(({ kind }) => kind === "unused" || kind === "unavailable");
+  if (awaitsJob && mayHaveRow) return Math.min(deadline, relayDeadline);
   return -Infinity;
 }
 
