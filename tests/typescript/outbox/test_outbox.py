@@ -60,7 +60,8 @@ def test_types_of_the_orms_fit(orm_folder: Path) -> None:
 def test_unpublished_rows_are_published_in_order_or_reported(
     url: str, folder: Path, pooled_env: dict[str, str]
 ) -> None:
-    run_suite("unpublished.mjs", folder=folder, env=pooled_env | {"DATABASE_URL": pooled_env[url]})
+    key = run("simpul", "keys", "create", "web", "--allow", "queue:publish:shop", cwd=folder, env=pooled_env).strip()
+    run_suite("unpublished.mjs", folder=folder, env=pooled_env | {"DATABASE_URL": pooled_env[url], "PUBLISH_KEY": key})
 
 
 def test_relay_follows_the_rules_of_the_outbox(folder: Path, env: dict[str, str]) -> None:

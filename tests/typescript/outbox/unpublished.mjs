@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 
+import pg from "pg";
 import { currentJob } from "simpul";
 import superjson from "superjson";
 
-import { client, gate, HANG_MS, internals, mockNode, output, range, shorten, until } from "./helpers.mjs";
+import { client, gate, HANG_MS, internals, mockNode, NEVER, output, range, shorten, until } from "./helpers.mjs";
 import { ids, shop, sql, untilRows, withoutSweeps } from "./shop.mjs";
 
 const UNKNOWN = { code: "message_unknown", status: 404, message: /outbox/ };
@@ -110,6 +111,23 @@ describe("a job that is found by its id", () => {
     await until(() => db.pool.idleCount === 1);
     assert.equal((await job.status()).state, "ready");
   });
+
+  const OBSTACLES = { "is busy": () => NEVER, fails: () => Promise.reject(new Error("too many clients")) };
+  for (const [obstacle, beforeQuery] of Object.entries(OBSTACLES)) {
+    test(`while the pool ${obstacle}, result and stream wait for a relay`, async (t) => {
+      shorten(t, "outbox/unknown-jobs", "RELAY_WAIT_MS", HANG_MS);
+      shorten(t, "outbox/row-finder", "SEARCH_TIMEOUT_MS", 10);
+      const { db, commit, work } = await shop(t);
+      const { sp, hooks } = await hookedClient(t, db);
+      hooks.beforeQuery = beforeQuery;
+      const job = byId(sp, await commit("token"));
+      await assert.rejects(job.status(), UNKNOWN);
+      const searches = t.mock.method(internals("outbox/row-finder").RowFinder.prototype, "findAndPublish").mock;
+      const relaying = untilCalledAgain(searches, 4).then(work);
+      const [result, values] = await Promise.all([job.result(), streamedValues(job), relaying]);
+      assert.deepEqual([result, values], ["token", []]);
+    });
+  }
 
   test("concurrent calls displace nothing from a topic with drop_oldest", async (t) => {
     const { sp, tasks, topic, commitAll, found } = await shop(t, { max: 10 });
@@ -311,6 +329,63 @@ test("neither a method nor a relay overtakes a row that a quota refuses", async 
   await assert.rejects(byId(sp, ship).status(), { code: "message_unknown" });
   await assert.rejects(outbox.flush(), { code: "quota_exceeded" });
   assert.deepEqual(accepted, []);
+});
+
+describe("an API key that may only publish", () => {
+  test("a job that is found by its id is left to a relay, which knows the topic's room", async (t) => {
+    const { db, tasks, topic, commit, found, outbox } = await shop(t);
+    const { sp } = await hookedClient(t, db, { key: process.env.PUBLISH_KEY });
+    await topic.configure({ max_length: 1, overflow: "drop_oldest" });
+    const direct = await tasks.enqueue("note", ["direct"]);
+    const job = byId(sp, await commit(1));
+    await assert.rejects(job.signal("go"), UNKNOWN);
+    await assert.rejects(job.send("go"), UNKNOWN);
+    assert.equal((await found(direct)).state, "ready");
+
+    shorten(t, "outbox/unknown-jobs", "RELAY_WAIT_MS", HANG_MS);
+    const signalled = job.signal("go");
+    await topic.purge();
+    await outbox.flush();
+    assert.equal(await signalled, true);
+  });
+
+  test("the job that enqueue returns needs no relay, and keeps the order of its key", async (t) => {
+    const { db, tasks, ran, commit, workUntilEmpty } = await shop(t);
+    const { outbox, log } = await hookedClient(t, db, { key: process.env.PUBLISH_KEY });
+    await commit("charge", KEY);
+    const ship = await db.transaction((tx) => outbox.enqueue(tx, tasks.call("note", ["ship"], KEY)));
+    assert.equal(await ship.signal("go"), true);
+    await workUntilEmpty();
+    assert.deepEqual([ran, log.warnings], [["charge", "ship"], []]);
+  });
+});
+
+describe("connections that cannot report the transaction of an insert", () => {
+  test("a transaction that pg pipelines gets no warning", async (t) => {
+    const { log, enqueue } = await shop(t);
+    const connection = new pg.Client({ connectionString: process.env.DATABASE_URL, pipeline: true });
+    await connection.connect();
+    t.after(() => connection.end());
+    const socket = connection.connection.stream.pause(); // so that all responses are read together
+    const committing = Promise.all([connection.query("BEGIN"), enqueue(connection, 1), connection.query("COMMIT")]);
+    await until(async () => (await ids()).length === 1);
+    socket.resume();
+    await committing;
+    assert.deepEqual(log.warnings, []);
+  });
+
+  test("enqueue works if pg delegates getTransactionStatus to a pg-native that lacks it", async (t) => {
+    const { db, log, enqueue } = await shop(t);
+    const asNative = (connection) => ({
+      native: {},
+      query: (text, values) => connection.query(text, values),
+      getTransactionStatus() {
+        return this.native.getTransactionStatus();
+      },
+    });
+    const job = await db.transaction((connection) => enqueue(asNative(connection), 1));
+    assert.deepEqual([await ids(), log.warnings], [[job.id], []]);
+  });
 });
 
 describe("rows of other topics", () => {
