@@ -53,7 +53,7 @@ def pgbouncer(server_port: int) -> Iterator[int]:
         (config := Path(folder, "pgbouncer.ini")).write_text(
             f"[databases]\n* = host=127.0.0.1 port={server_port} user=postgres\n"
             f"[pgbouncer]\nlisten_addr = 127.0.0.1\nlisten_port = {port}\nunix_socket_dir =\nauth_type = any\n"
-            "pool_mode = transaction\nserver_round_robin = 1\nmin_pool_size = 2\n"
+            "pool_mode = transaction\nserver_round_robin = 1\nmin_pool_size = 2\nserver_login_retry = 1\n"
         )
         with serving([program, "-q", *(["-u", "postgres"] if os.getuid() == 0 else []), str(config)], port):
             yield port

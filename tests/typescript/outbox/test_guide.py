@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.harness.databases.postgres import find_initdb
 from tests.harness.manual_pages import page
 from tests.typescript.dependencies import OFFLINE
 from tests.typescript.package import compile_strictly, run
@@ -38,7 +39,8 @@ def test_example_runs_its_job(program: Path, migrated_env: dict[str, str]) -> No
 
 
 def test_transaction_survives_a_restart_of_the_database(program: Path, migrated_env: dict[str, str]) -> None:
-    assert run("node", "restart.mjs", cwd=program, env=migrated_env) == "after the restart\n"
+    pg_ctl = Path(find_initdb()).with_name("pg_ctl")
+    assert run("node", "restart.mjs", pg_ctl, cwd=program, env=migrated_env) == "after the restart\n"
 
 
 @pytest.mark.release
