@@ -68,7 +68,7 @@ _SETUPS = {
     "serializable": ("postgresql", _BLOCKING, Setup(sql=[SERIALIZABLE])),
     "pgbouncer": (
         "pgbouncer",
-        _BLOCKING,
+        _ALL,
         Setup(driver=_PSYCOPG, engine={"poolclass": NullPool, "connect_args": {"prepare_threshold": None}}),
     ),
     "pool-and-server-side-binding": (
