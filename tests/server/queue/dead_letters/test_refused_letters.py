@@ -49,7 +49,9 @@ async def test_moves_to_other_topics_still_drop_the_oldest(direct_node: DirectNo
     for topic in ("grave", "other"):
         await fill(direct_node, topic, room=0)
     await send_to_grave(direct_node, "t", "ab")
-    assert await direct_node.ask("/queue/redrive", topic="grave", to="other") == {"redriven": 2, "left": 0}
+    response = await direct_node.ask("/queue/redrive", topic="grave", to="other")
+    assert "dropped 2 message(s) from 'other'" in response.pop("warning")
+    assert response == {"redriven": 2, "left": 0}
     assert await drain(direct_node, "other") == [["a", "b"]]
 
 
