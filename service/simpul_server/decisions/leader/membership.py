@@ -180,12 +180,13 @@ class Membership:
         has a recent last contact."""
         loop = asyncio.get_running_loop()
         ends_at = loop.time() + 3 * SILENT_HEARTBEATS * self._runner.heartbeat_s
-        while loop.time() < ends_at:
-            is_silent = self._runner.silent_s(node) > SILENT_HEARTBEATS * self._runner.heartbeat_s
-            if is_silent or await self._is_at(node, to):
+        while self._runner.silent_s(node) <= SILENT_HEARTBEATS * self._runner.heartbeat_s:
+            if loop.time() >= ends_at:
+                return False
+            if await self._is_at(node, to):
                 return True
             await asyncio.sleep(self._runner.heartbeat_s)
-        return False
+        return True
 
     async def _is_at(self, node: NodeId, url: str) -> bool:
         if node == self._runner.core.id:

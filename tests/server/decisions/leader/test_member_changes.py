@@ -216,6 +216,13 @@ class TestMoving:
         cluster.cut_off.add(cluster.one)
         assert await cluster.change("move", cluster.one, AT_D) == "done"
 
+    async def test_stopped_member_can_be_moved_to_an_address_that_hangs(
+        self, cluster: Cluster, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setattr(cluster, "is_at", lambda *_: asyncio.sleep(10, result=False))
+        cluster.cut_off.add(cluster.one)
+        assert await cluster.change("move", cluster.one, AT_D) == "done"
+
     async def test_invalid_moves_are_refused(self, cluster: Cluster) -> None:
         for id in (cluster.one, cluster.lead.id):
             assert await cluster.change("move", id, AT_D) == "it still runs at its earlier address"
