@@ -24,8 +24,8 @@ class Connection:
 
     def __init__(self, network: Network, node: NodeId, response_bytes_max: int, *, connect_s: float = 0.0) -> None:
         """With `connect_s`, connecting does not count towards the request's deadline. TCP and TLS get that many
-        seconds, and so does the nodes' own handshake. Each of these two stages takes up to two round trips. So a
-        distant node gets enough time, and a host that is down still costs only one timeout.
+        seconds, and so does the nodes' own handshake. Each of these two stages takes up to two round trips. The wait
+        for the node's address counts towards both, so a node that is down or hangs costs only one timeout.
         """
         self._connect_s = connect_s
         self._network = network
@@ -77,9 +77,11 @@ class Connection:
     async def _connect(self, stage_timer: asyncio.Timeout | None = None) -> tuple[Channel, Answer]:
         """Opens a connection. Also returns the listener's response to the identity of this node."""
         network, node = self._network, self._node
-        address = await network.address_of(node)
         loop = asyncio.get_running_loop()
+        asked_at = loop.time()
+        address = await network.address_of(node)
         began_at = loop.time()
+        discovery_s = began_at - asked_at
         connect = partial(
             loop.create_connection,
             Channel,
@@ -90,7 +92,7 @@ class Connection:
             _, channel = await connect_to_any(await look_up(address.host), address.port, connect)
             self._channel = channel
             if stage_timer is not None:
-                stage_timer.reschedule(loop.time() + self._connect_s)
+                stage_timer.reschedule(loop.time() + self._connect_s - discovery_s)
             response = await protocol.introduce(channel, network.secrets[0], network.hello(node))
         except BaseException:
             network.note(node, is_there=False)

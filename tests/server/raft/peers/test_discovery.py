@@ -3,10 +3,11 @@
 import asyncio
 from pathlib import Path
 from types import SimpleNamespace
+from unittest.mock import Mock
 
 import pytest
 
-from simpul_server.raft.peers import network
+from simpul_server.raft.peers import connection, network
 from simpul_server.raft.peers.network import ASK_S, DISCOVERY_TIMEOUT_S, Network
 from simpul_server.settings.config import Address
 from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
@@ -50,6 +51,20 @@ async def test_late_address_does_not_replace_one_that_works(monkeypatch: pytest.
     peers.note(OLD_URL, is_there=True)
     await asyncio.sleep(RESPONSE_S)
     assert await peers.address_of(OLD_URL) == DEFAULT_ADDRESS
+
+
+@pytest.mark.parametrize("connect_s", [0, 0.2])
+async def test_hanging_node_costs_one_timeout_besides_connecting(
+    connect_s: float, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The kernel of a stopped process still accepts connections."""
+    peers, loop = network_with_member_at("no URL", monkeypatch), asyncio.get_running_loop()
+    monkeypatch.setattr(connection, "look_up", lambda _: asyncio.sleep(0))
+    monkeypatch.setattr(connection, "connect_to_any", lambda *_: asyncio.sleep(connect_s, result=(None, Mock())))
+    monkeypatch.setattr(connection.protocol, "introduce", lambda *_: loop.create_future())
+    began_at = loop.time()
+    assert await connection.request_once(peers, OLD_URL, "/path", b"", 0.5) is None
+    assert loop.time() - began_at == pytest.approx(0.5 + connect_s, abs=0.01)
 
 
 def test_unreadable_authority_file_fails_only_the_discovery(tmp_path: Path) -> None:
