@@ -35,6 +35,8 @@ log = logging.getLogger("simpul.decisions")
 
 ASK_S = 1.5
 """How long the leader waits for a server that it could reach before, which may be in another region."""
+ASK_ROUND_TRIPS = 6
+"""The round trips that it takes to connect to a server with TLS, log in, and ask it."""
 
 
 class PrimaryGuard:
@@ -72,12 +74,14 @@ class PrimaryGuard:
         was_always_alone = not state.in_sync_index and not link.replica_contacts.has_seen_replica
         if was_always_alone and not was_replaced:
             return  # it can have no successor, and asking would delay each restart by several round trips
+        began_s = self._clock()
         candidate = await observer.connected()
+        round_trip_s = self._clock() - began_s
         if is_undisputed(candidate, accepted):
             return
         found = objection(
             candidate,
-            await self._ask_others(link, observer, was_replaced=was_replaced),
+            await self._ask_others(link, observer, round_trip_s, was_replaced=was_replaced),
             accepted,
             was_replaced=was_replaced,
             since_contact_s=self._clock() - self._contact_s,
@@ -99,11 +103,18 @@ class PrimaryGuard:
         members = (replica for in_sync in state.in_sync for replica in in_sync.replicas)
         self._own_addresses = kept | {member.known_run_id: member.address for member in members if member.known_run_id}
 
-    async def _ask_others(self, link: Link, observer: Observer, *, was_replaced: bool) -> list[Observation]:
+    async def _ask_others(
+        self, link: Link, observer: Observer, round_trip_s: float, *, was_replaced: bool
+    ) -> list[Observation]:
         addresses = [replica.address for in_sync in self._machine.state.in_sync for replica in in_sync.replicas]
         if was_replaced and (replication := replication_of(await link.execute("INFO", "replication"))):
             addresses += replication.copied  # its successor may be among them
-        timeouts_s = dict.fromkeys(addresses, RESPONSE_S) | dict.fromkeys(self._own_addresses.values(), ASK_S)
+        reached = [address for address in addresses if link.replica_prober.last_identified(address) is not None]
+        reached += self._own_addresses.values()
+        # The others are often behind a firewall, and then delay each restart by their whole timeout. So they get only
+        # the time for a server that is as far away as this primary.
+        unreached_s = min(RESPONSE_S + ASK_ROUND_TRIPS * round_trip_s, ASK_S)
+        timeouts_s = dict.fromkeys(addresses, unreached_s) | dict.fromkeys(reached, ASK_S)
         at_address, at_own_addresses = await asyncio.gather(
             observer.at_address(SURVEY_DIALS, ASK_S),
             asyncio.gather(*(self._ask(observer, address, timeout_s) for address, timeout_s in timeouts_s.items())),
