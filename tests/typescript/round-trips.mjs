@@ -10,15 +10,17 @@ import { advanceLeases, client, gate, internals, mockNode, range, until } from "
 const KEYS = range(1000).map((number) => `key ${number}`);
 
 /** Reads KEYS from a transport that responds in rounds. Returns the outcome, and the requests of each round trip. */
-async function readInRounds({ valueFor = (key) => key, refuses = () => false }) {
+async function readInRounds({ valueFor = (key) => key, refuses = () => false, calls = 1, inFlightMax = Infinity }) {
   const pending = [];
   const post = async (_path, { keys }) => {
+    if (pending.length >= inFlightMax) throw new SimpulError("quota_exceeded", "Too many requests.", "Send fewer.");
     await new Promise((resolve) => pending.push(resolve));
     if (refuses(keys)) throw new SimpulError("field_invalid", "Too large.", "Request fewer keys.", { field: "keys" });
     return { entries: keys.map((key) => ({ value: valueFor(key), version: 1 })) };
   };
   const { CacheReader } = internals("cache/reader");
-  const reading = new CacheReader({ post }).readMany(KEYS, true).catch((error) => error);
+  const reader = new CacheReader({ post });
+  const [reading] = range(calls).map(() => reader.readMany(KEYS, true).catch((error) => error));
   const rounds = [];
   while (pending.length > 0) {
     rounds.push(pending.length);
@@ -44,11 +46,22 @@ test("getMany splits concurrent batches that are too large", async () => {
   assert.deepEqual([...outcome.values()], KEYS);
 });
 
-test("getMany sends no further request after a failure", async () => {
+test("getMany continues with one request at a time after a quota refusal", async () => {
+  const { outcome, rounds } = await readInRounds({ inFlightMax: 2 });
+  assert.deepEqual(rounds, [1, 2, ...Array(7).fill(1)]);
+  assert.deepEqual([...outcome.values()], KEYS);
+});
+
+test("concurrent calls of getMany add only three requests", async () => {
+  const { rounds } = await readInRounds({ calls: 16 });
+  assert.equal(Math.max(...rounds), 16 + 3);
+});
+
+test("getMany throws the error of a batch that also fails alone", async () => {
   const valueFor = (key) => (key === KEYS[100] ? assert.fail("broken") : key);
   const { outcome, rounds } = await readInRounds({ valueFor });
   assert.equal(outcome.message, "broken");
-  assert.equal(rounds.length, 2);
+  assert.deepEqual(rounds, [1, 4, 1]);
 });
 
 for (const [maxConnections, expected] of [
@@ -96,8 +109,8 @@ async function renewalTimeouts({ waited = 0, acquire, renewal }) {
   return timeouts;
 }
 
-test("a renewal may take twice the last latency, up to half of the time that is left", async () => {
-  assert.deepEqual(await renewalTimeouts({ acquire: 20, renewal: 10 }), [23, 20]);
+test("a renewal may take twice the last latency, up to two thirds of the time that is left", async () => {
+  assert.deepEqual(await renewalTimeouts({ acquire: 20, renewal: 10 }), [31, 20]);
 });
 
 test("the wait for a lock does not count as latency", async () => {

@@ -30,7 +30,7 @@ from simpul.queue.publishing import publisher_of
 from simpul.queue.settings_gate import GateKey, SettingsGate
 from simpul.transport import tracing
 from simpul.transport.api_key import find_key
-from simpul.transport.call import LIST_NODES, Call, Reply
+from simpul.transport.call import Call, Reply, list_nodes_after
 from simpul.transport.certificate_authority import Authority, context_of
 from simpul.transport.flow_driver import run_flow
 from simpul.transport.nodes import REFRESH_TIMEOUT_S, Headers, nodes_at
@@ -221,15 +221,15 @@ class BaseClient:
                 if reply is not None:
                     if not is_uwsgi_master() and self._nodes.is_refresh_due():
                         with suppress(RuntimeError):  # no thread starts at exit, but the call has succeeded
-                            start_thread("simpul-nodes", self._refresh_nodes)
+                            start_thread("simpul-nodes", partial(self._refresh_nodes, list_nodes_after(call)))
                     return reply
             time.sleep(exchange.pause_s)
 
-    def _refresh_nodes(self) -> None:
+    def _refresh_nodes(self, request: Call) -> None:
         """Ask a node for the list of nodes. If that fails, the client asks again later."""
         node = self._nodes.choose()
         with suppress(ConnectionFailed):
-            _, _, page = self._connections.send(node, LIST_NODES, {}, REFRESH_TIMEOUT_S, REFRESH_TIMEOUT_S)
+            _, _, page = self._connections.send(node, request, {}, REFRESH_TIMEOUT_S, REFRESH_TIMEOUT_S)
             self._nodes.follow(node, page)
 
 

@@ -50,8 +50,10 @@ class Connections:
         one useless node behind a balancer, or the balancer may have forgotten them.
         """
         idle = self._idle[url]
-        while (connection := _pop(idle)) and connection.has_ended():
+        connection = _pop(idle) if len(idle) > call.spared_connections else None
+        while connection and connection.has_ended():
             connection.close()
+            connection = _pop(idle)
         is_reused = connection is not None
         try:
             connection = connection or Connection(

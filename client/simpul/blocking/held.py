@@ -115,7 +115,7 @@ class Held(Hold):
         except SimpulError as error:
             self._apply_failed_renewal(error)
             self._notify_if_lost()
-            self._renewal_timer = self._timers.at(steady_s() + self._renewal_pause_s, self._retry_renewal)
+            self._renewal_timer = self._timers.at(self._next_attempt_at, self._retry_renewal)
         else:
             self._apply_renewal(reply)
             self._renewal_timer = self._timers.at(self._renew_at(), self._start_renewal)

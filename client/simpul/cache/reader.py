@@ -16,6 +16,7 @@ from simpul.cache.writer import FALLBACK_S
 from simpul.common.clock import steady_s
 from simpul.common.payload import decode
 from simpul.common.require_list import require_list
+from simpul.error import SimpulError
 from simpul.errors import FieldInvalid, FieldUnknown
 from simpul.transport.call import Call, Concurrently, Flow, Reply, call
 
@@ -23,15 +24,8 @@ _BATCHES_AT_ONCE = 4
 _SMALL_BATCH_BYTES_MAX = 256 * 1024
 """Batches are read concurrently only if the values of the first have at most this size. Large responses would share the
 bandwidth, so on a slow link all of them could time out."""
-
-
-class _Batches(msgspec.Struct):
-    """The progress of one `read_many`, which its concurrent requests share."""
-
-    reads: dict[str, Read | None]
-    unsent: list[str]
-    strong: bool
-    size: int = GET_MANY_MAX
+_SEQUENTIAL_S = 60.0
+"""How long batches are read one at a time after a concurrent request has failed."""
 
 
 class _ManyReads(msgspec.Struct):
@@ -42,10 +36,16 @@ _decode_read = msgspec.json.Decoder(Read).decode
 _decode_many = msgspec.json.Decoder(_ManyReads).decode
 
 
+def _is_small(batch: list[Read | None]) -> bool:
+    return sum(len(read.value) for read in batch if read is not None) <= _SMALL_BATCH_BYTES_MAX
+
+
 class CacheReader:
     def __init__(self, local: LocalCache) -> None:
         self._local = local
         self._fallback_until = 0.0
+        self._is_reading_concurrently = False
+        self._sequential_until = 0.0
 
     def read(
         self,
@@ -79,12 +79,13 @@ class CacheReader:
         """Reads several values. Returns those that exist, by key, in the order of `keys`."""
         uses_copies = self._local.entries_max and not strong
         reads = {key: self._local.get(key) if uses_copies else None for key in require_list("keys", keys)}
-        batches = _Batches(reads, [key for key, copy in reads.items() if copy is None], strong)
-        first = yield from self._read_next_batch(batches)
-        if len(batches.unsent) > batches.size and sum(len(read.value) for read in first) <= _SMALL_BATCH_BYTES_MAX:
-            yield Concurrently([self._read_remaining(batches) for _ in range(_BATCHES_AT_ONCE)])
-        else:
-            yield from self._read_remaining(batches)
+        unread = [key for key, copy in reads.items() if copy is None]
+        first, rest = unread[:GET_MANY_MAX], unread[GET_MANY_MAX:]
+        batch_size = yield from self._read_sequentially(reads, first, GET_MANY_MAX, strong=strong)
+        if len(rest) > GET_MANY_MAX and _is_small([reads[key] for key in first]):
+            yield from self._read_concurrently(reads, rest, strong=strong)
+            rest = [key for key in rest if reads[key] is None]
+        yield from self._read_sequentially(reads, rest, batch_size, strong=strong)
         values = {}
         for key, read in reads.items():
             if read is not None and read.found:
@@ -95,25 +96,46 @@ class CacheReader:
                     raise
         return values
 
-    def _read_remaining(self, batches: _Batches) -> Flow[None]:
-        while batches.unsent:
-            yield from self._read_next_batch(batches)
-
-    def _read_next_batch(self, batches: _Batches) -> Flow[list[Read]]:
-        """Reads as many of the unsent keys as fit into one response."""
-        while keys := batches.unsent[: batches.size]:
-            del batches.unsent[: len(keys)]
+    def _read_sequentially(
+        self, reads: dict[str, Read | None], keys: list[str], batch_size: int, *, strong: bool
+    ) -> Flow[int]:
+        """Reads the keys into `reads`, with one request at a time. Returns the batch size that has worked."""
+        done = 0
+        while batch := keys[done : done + batch_size]:
             try:
-                reads = yield from self.read_batch(keys, strong=batches.strong)
+                entries = yield from self.read_batch(batch, strong=strong)
             except FieldInvalid as error:
-                if error.fields.get("field") != "keys" or len(keys) == 1:
+                if error.fields.get("field") != "keys" or len(batch) == 1:
                     raise
-                batches.size = min(batches.size, len(keys) // 2)  # their values are too large for one response
-                batches.unsent[:0] = keys
+                batch_size = len(batch) // 2  # their values are too large for one response
             else:
-                batches.reads.update(zip(keys, reads, strict=True))
-                return reads
-        return []
+                reads.update(zip(batch, entries, strict=True))
+                done += len(batch)
+        return batch_size
+
+    def _read_concurrently(self, reads: dict[str, Read | None], keys: list[str], *, strong: bool) -> Flow[None]:
+        """Reads keys into `reads` until a request fails. The caller reads the rest sequentially, with retries.
+
+        A tenant's quota queues only a few requests, and refuses the others. So only one call at a time reads
+        concurrently, and none does for a while after a failure.
+        """
+        if self._is_reading_concurrently or steady_s() < self._sequential_until:
+            return
+        starts = iter(range(0, len(keys), GET_MANY_MAX))
+
+        def read_batches() -> Flow[None]:
+            for start in starts:
+                batch = keys[start : start + GET_MANY_MAX]
+                entries = yield from self.read_batch(batch, strong=strong, is_optional=True)
+                reads.update(zip(batch, entries, strict=True))
+
+        self._is_reading_concurrently = True
+        try:
+            yield Concurrently([read_batches() for _ in range(_BATCHES_AT_ONCE)])
+        except SimpulError:
+            self._sequential_until = steady_s() + _SEQUENTIAL_S
+        finally:
+            self._is_reading_concurrently = False
 
     def read_batch(
         self, keys: list[str], *, strong: bool, is_optional: bool = False, linked_to: tuple[str, ...] = ()

@@ -40,7 +40,7 @@ def run_flow(client: Caller, flow: Flow[Result]) -> Result:
         call = next(flow)
         while True:
             try:
-                reply = client._call(call, timeout_s=timeout_s) if isinstance(call, Call) else _perform(client, call)
+                reply = client._call(call, timeout_s=timeout_s) if isinstance(call, Call) else _perform(call)
             except SimpulError as error:
                 call = flow.throw(error)
             except BaseException as interruption:
@@ -79,10 +79,8 @@ async def run_flow_async(client: AsyncCaller, flow: Flow[Result], spent_s: float
         return end.value  # type: ignore[no-any-return]
 
 
-def _perform(client: Caller, effect: Effect | Concurrently) -> Any:
-    if not isinstance(effect, Concurrently):
-        return effect.perform()
-    return [run_flow(client, flow) for flow in effect.flows]
+def _perform(effect: Effect | Concurrently) -> Any:
+    return None if isinstance(effect, Concurrently) else effect.perform()
 
 
 async def _perform_async(client: AsyncCaller, effect: Effect | Concurrently) -> Any:

@@ -32,7 +32,12 @@ class DistantNodes:
 
     def __init__(self) -> None:
         self.round_trip_s = 0.2
+        self.connect_s = 0.0
+        """How much longer an acquire takes, because it opens the connection."""
         self.waited_ms = 0
+        self.in_flight_max = math.inf
+        """A tenant's quota refuses further requests."""
+        self.refusals = 0
         self.value_of = str.upper
         self.refuses_keys = lambda keys: False
         self.last_url = self.hanging_url = ""
@@ -44,7 +49,10 @@ class DistantNodes:
         self.timeouts_s.append(timeout_s)
         takes_s = math.inf if url == self.hanging_url else self.round_trip_s
         if call.path == "/lock/acquire":
-            takes_s += self.waited_ms / 1000
+            takes_s += self.connect_s + self.waited_ms / 1000
+        if self.in_flight >= self.in_flight_max:
+            self.refusals += 1
+            return 429, "1", json.dumps({"code": "quota_exceeded", "retry": "later"}).encode()
         self.in_flight += 1
         self.peak = max(self.peak, self.in_flight)
         try:
@@ -77,7 +85,9 @@ async def distant(monkeypatch: pytest.MonkeyPatch) -> DistantNodes:
 
 
 @pytest.mark.parametrize("names", [["a"], ["a", "b"]])
-async def test_lease_of_five_round_trips_is_renewed(distant: DistantNodes, names: list[str]) -> None:
+@pytest.mark.parametrize("connect_s", [0, 0.2, 0.28])
+async def test_lease_of_five_round_trips_is_renewed(distant: DistantNodes, names: list[str], connect_s: float) -> None:
+    distant.connect_s = connect_s
     async with AsyncSimpul(URLS) as sp, sp.locks(*names, ttl=1) as held:
         await asyncio.sleep(10)
         held.check()
@@ -98,8 +108,11 @@ async def test_wait_for_a_lock_does_not_count_as_latency(distant: DistantNodes) 
         assert distant.timeouts_s[-1] == pytest.approx((4 / 5 - 1 / 3) / 3, abs=0.002)
 
 
-async def test_hanging_node_leaves_time_for_another_after_a_slow_acquire(distant: DistantNodes) -> None:
-    distant.round_trip_s = 0.25
+@pytest.mark.parametrize("acquire_s", [0.25, 0.4, 0.62])
+async def test_hanging_node_leaves_time_for_another_after_a_slow_acquire(
+    distant: DistantNodes, acquire_s: float
+) -> None:
+    distant.round_trip_s = acquire_s
     async with AsyncSimpul(URLS) as sp, sp.lock("a", ttl=1) as held:
         distant.round_trip_s, distant.hanging_url = 0.01, distant.last_url
         await asyncio.sleep(3)
@@ -120,6 +133,24 @@ async def test_get_many_of_large_values_sends_one_request_at_a_time(distant: Dis
     async with AsyncSimpul(URLS) as sp:
         assert list(await sp.get_many(KEYS)) == KEYS
     assert distant.peak == 1
+
+
+async def test_get_many_stays_sequential_for_a_minute_after_a_quota_refusal(distant: DistantNodes) -> None:
+    distant.in_flight_max = 1
+    async with AsyncSimpul(URLS, timeout=1) as sp:
+        for _ in range(2):
+            assert list(await sp.get_many(KEYS)) == KEYS
+        assert distant.refusals <= 3
+        distant.in_flight_max = math.inf
+        await asyncio.sleep(60)
+        await sp.get_many(KEYS)
+    assert distant.peak == 4
+
+
+async def test_concurrent_calls_of_get_many_add_only_three_requests(distant: DistantNodes) -> None:
+    async with AsyncSimpul(URLS) as sp:
+        await asyncio.gather(*(sp.get_many(KEYS) for _ in range(16)))
+    assert distant.peak == 16 + 3
 
 
 async def test_get_many_splits_concurrent_batches_that_are_too_large(distant: DistantNodes) -> None:

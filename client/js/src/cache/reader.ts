@@ -2,7 +2,7 @@
 
 import type { Answer, Schemas } from "../common/api";
 import { leaseNow } from "../common/clock";
-import { SimpulError } from "../common/errors";
+import { asSimpulError, SimpulError } from "../common/errors";
 import type { SendOptions, Transport } from "../transport/transport";
 import { AGE_MS_MAX, type LocalCache } from "./local-cache";
 import { NewerField } from "./newer-field";
@@ -14,20 +14,13 @@ const BATCHES_AT_ONCE = 4;
  * bandwidth, so on a slow link all of them could time out.
  */
 const SMALL_BATCH_LENGTH_MAX = 256 * 1024;
+/** How long batches are read one at a time after a concurrent request has failed. */
+const SEQUENTIAL_MS = 60_000;
 
 /** It has a version if the key has a value. */
 export type Read = Pick<Schemas["CacheEntry"], "value" | "version" | "fresh_ms">;
 type Freshness = Pick<Schemas["GetManyRequest"], "consistency" | "max_age_ms">;
-
-/** The progress of one `readMany`, which its concurrent requests share. */
-interface Batches {
-  reads: Map<string, Read | undefined>;
-  /** In reverse order, because removing from the front would copy a long array each time. */
-  unsent: string[];
-  strong: boolean;
-  size: number;
-  hasFailed: boolean;
-}
+type Reads = Map<string, Read | undefined>;
 
 function isSmall(batch: Read[]): boolean {
   let length = 0;
@@ -40,6 +33,8 @@ function isSmall(batch: Read[]): boolean {
 
 export class CacheReader {
   private readonly maxAge = new NewerField("max_age_ms");
+  private isReadingConcurrently = false;
+  private sequentialUntil = -Infinity;
 
   constructor(
     private readonly transport: Transport,
@@ -69,42 +64,61 @@ export class CacheReader {
   /** The values that exist, in the order of `keys`. */
   async readMany(keys: Iterable<string>, strong: boolean): Promise<Map<string, unknown>> {
     const reads = new Map(Array.from(keys, (key) => [key, this.copyOf(key, strong)]));
-    const unsent = [...reads.keys()].filter((key) => !reads.get(key)).reverse();
-    const batches: Batches = { reads, unsent, strong, size: GET_MANY_MAX, hasFailed: false };
-    const first = await this.readNextBatch(batches);
-    if (unsent.length > 0) {
-      const atOnce = unsent.length > batches.size && isSmall(first) ? BATCHES_AT_ONCE : 1;
-      await Promise.all(Array.from({ length: atOnce }, () => this.readRemaining(batches)));
+    const unread = [...reads.keys()].filter((key) => !reads.get(key));
+    const first = unread.splice(0, GET_MANY_MAX);
+    const batchSize = await this.readSequentially(reads, first, GET_MANY_MAX, strong);
+    if (unread.length > GET_MANY_MAX && isSmall(first.map((key) => reads.get(key)!))) {
+      await this.readConcurrently(reads, unread, strong);
     }
+    const rest = unread.filter((key) => !reads.get(key));
+    await this.readSequentially(reads, rest, batchSize, strong);
     const values = new Map<string, unknown>();
     for (const [key, read] of reads) if (read?.version !== undefined) values.set(key, read.value);
     return values;
   }
 
-  private async readRemaining(batches: Batches): Promise<void> {
-    while (batches.unsent.length > 0 && !batches.hasFailed) await this.readNextBatch(batches);
-  }
-
-  /** Reads as many of the unsent keys as fit into one response. */
-  private async readNextBatch(batches: Batches): Promise<Read[]> {
-    while (batches.unsent.length > 0 && !batches.hasFailed) {
-      const keys = batches.unsent.splice(-batches.size).reverse();
+  /** Reads the keys into `reads`, with one request at a time. Returns the batch size that has worked. */
+  private async readSequentially(reads: Reads, keys: string[], batchSize: number, strong: boolean): Promise<number> {
+    for (let done = 0; done < keys.length;) {
+      const batch = keys.slice(done, done + batchSize);
       try {
-        const entries = await this.readBatch(keys, batches.strong);
-        keys.forEach((key, index) => batches.reads.set(key, entries[index]));
-        return entries;
+        const entries = await this.readBatch(batch, strong);
+        batch.forEach((key, index) => reads.set(key, entries[index]));
+        done += batch.length;
       } catch (error) {
-        const isTooLarge =
-          error instanceof SimpulError && error.code === "field_invalid" && error.fields.field === "keys";
-        if (!isTooLarge || keys.length === 1) {
-          batches.hasFailed = true;
-          throw error;
-        }
-        batches.size = Math.min(batches.size, keys.length >> 1);
-        batches.unsent.push(...keys.reverse());
+        const { code, fields } = asSimpulError(error);
+        if (code !== "field_invalid" || fields.field !== "keys" || batch.length === 1) throw error;
+        batchSize = batch.length >> 1; // their values are too large for one response
       }
     }
-    return [];
+    return batchSize;
+  }
+
+  /**
+   * Reads keys into `reads` until a request fails. The caller reads the rest sequentially, with retries.
+   *
+   * A tenant's quota queues only a few requests, and refuses the others. So only one call at a time reads concurrently,
+   * and none does for a while after a failure.
+   */
+  private async readConcurrently(reads: Reads, keys: string[], strong: boolean): Promise<void> {
+    if (this.isReadingConcurrently) return;
+    let sent = 0;
+    const readBatches = async () => {
+      while (sent < keys.length && leaseNow() >= this.sequentialUntil) {
+        const batch = keys.slice(sent, sent + GET_MANY_MAX);
+        sent += batch.length;
+        try {
+          const entries = await this.readBatch(batch, strong, { failFast: true });
+          batch.forEach((key, index) => reads.set(key, entries[index]));
+        } catch {
+          // If the error persists, the sequential read throws it.
+          this.sequentialUntil = leaseNow() + SEQUENTIAL_MS;
+        }
+      }
+    };
+    this.isReadingConcurrently = true;
+    await Promise.all(Array.from({ length: BATCHES_AT_ONCE }, readBatches));
+    this.isReadingConcurrently = false;
   }
 
   private send<Response>(

@@ -12,6 +12,8 @@ export const RENEW_AFTER = 1 / 3;
 const STOP_BEFORE = 1 / 5;
 export const RETRY_DELAY = 1 / 20;
 const RENEWAL_TIMEOUT_MS_MIN = 50;
+/** With a half, a lease of five round trips would be lost if its acquire took two, as it does on a new connection. */
+const RENEWAL_TIMEOUT_SHARE_MAX = 2 / 3;
 /** Timers do not count the time for which the machine is suspended, so the clock is read this often. */
 const CHECK_EVERY_MS = 1_000;
 
@@ -194,12 +196,16 @@ export class Hold implements AcquiredLock {
   }
 
   /**
-   * The timeout of one renewal attempt. A distant node gets twice its latency, but at most half of the time that is
-   * left, so that a node that hangs leaves time to try another one.
+   * The timeout of one renewal attempt. A distant node gets twice its latency, but at most two thirds of the time
+   * that is left, so that a node that hangs leaves time to try another one.
    */
   private get renewalTimeoutMs(): number {
     const leftMs = this.stopAt - leaseNow();
-    return Math.max(leftMs / 3, Math.min(2 * this.latencyMs, leftMs / 2), RENEWAL_TIMEOUT_MS_MIN);
+    return Math.max(
+      leftMs / 3,
+      Math.min(2 * this.latencyMs, leftMs * RENEWAL_TIMEOUT_SHARE_MAX),
+      RENEWAL_TIMEOUT_MS_MIN,
+    );
   }
 
   private async watch(ref: boolean): Promise<void> {
@@ -211,14 +217,17 @@ export class Hold implements AcquiredLock {
 
   private async renew(): Promise<void> {
     const { signal } = this.ended;
+    // The delay counts from the start of the last request. None follows a slow request, because time is then short.
+    let requestedAt = leaseNow() - this.latencyMs;
     while (!signal.aborted) {
       // Jitter, so that locks that were acquired together are not all renewed at the same time.
       const dueAt = this.expiresAt - this.ttlMs * (1 - RENEW_AFTER + Math.random() / 10);
-      const renewAt = Math.max(dueAt, leaseNow() + this.ttlMs * RETRY_DELAY);
+      const renewAt = Math.max(dueAt, requestedAt + this.ttlMs * RETRY_DELAY);
       while (!signal.aborted && leaseNow() < renewAt) {
         await sleep(Math.min(renewAt - leaseNow(), CHECK_EVERY_MS), signal, false);
       }
       if (signal.aborted) return;
+      requestedAt = leaseNow();
       try {
         const timeoutMs = this.renewalTimeoutMs;
         const request = { ...this.identity, ttl_ms: this.ttlMs };

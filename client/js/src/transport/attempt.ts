@@ -31,6 +31,8 @@ export interface Failure {
 
 export interface AttemptPlan {
   node: string;
+  /** How many idle connections it leaves for other requests. If there are no more than these, it opens a new one. */
+  sparedConnections?: number;
   /** How long the node may be silent after it has received the request. */
   inactivityMs: number;
   /** When the attempt ends, even if it makes progress. */
@@ -70,7 +72,7 @@ export class Attempt implements ResponseListener {
     private readonly hooks: AttemptHooks = {},
   ) {
     this.outcome = new Promise((resolve) => (this.resolve = resolve));
-    const idle = pool.takeIdle(plan.node);
+    const idle = pool.takeIdle(plan.node, plan.sparedConnections);
     this.wasReused = idle !== undefined;
     this.connection = idle ?? pool.connect(plan.node);
     this.connection.send(path, headers, body, this);

@@ -25,9 +25,10 @@ export class Pool {
     this.#credentials = credentials;
   }
 
-  takeIdle(node: string): Connection | undefined {
+  takeIdle(node: string, spared = 0): Connection | undefined {
     const idle = this.#idle.get(node);
-    for (let last = idle?.pop(); last; last = idle?.pop()) {
+    if (!idle || idle.length <= spared) return undefined;
+    for (let last = idle.pop(); last; last = idle.pop()) {
       if (isUsable(last)) return last.connection;
       last.connection.destroy();
     }

@@ -225,7 +225,7 @@ export class Transport {
         if (response) {
           policy.succeeded();
           this.limiters[lane].respondedAt = now();
-          if (this.discoversNodes && this.nodes.isRefreshDue()) void this.refreshNodes(node);
+          if (this.discoversNodes && this.nodes.isRefreshDue()) void this.refreshNodes(node, path);
           return { response: response as Body, sentAt };
         }
         if ("reason" in outcome) await sleep(policy.failed(outcome), signal);
@@ -301,14 +301,21 @@ export class Transport {
   };
 
   /** If this fails, the next refresh makes up for it. */
-  private async refreshNodes(node: string): Promise<void> {
-    const outcome = await this.getInBackground(node, "/nodes");
+  private async refreshNodes(node: string, previousPath: string): Promise<void> {
+    // If a lease is short and the node is distant, the next renewal may have no time to open a connection.
+    const sparedConnections = previousPath === "/lock/renew" ? 1 : 0;
+    const outcome = await this.getInBackground(node, "/nodes", INACTIVITY_MS, sparedConnections);
     const page = "text" in outcome ? (parseObject(outcome.text) as Partial<Schemas["Nodes"]> | undefined) : undefined;
     if (Array.isArray(page?.nodes)) this.nodes.adopt(node, page.nodes);
   }
 
-  private getInBackground(node: string, path: string, inactivityMs = INACTIVITY_MS): Promise<Response | Failure> {
-    const plan: AttemptPlan = { node, inactivityMs, deadline: Infinity };
+  private getInBackground(
+    node: string,
+    path: string,
+    inactivityMs = INACTIVITY_MS,
+    sparedConnections = 0,
+  ): Promise<Response | Failure> {
+    const plan: AttemptPlan = { node, inactivityMs, sparedConnections, deadline: Infinity };
     const attempt = new Attempt(this.pool, plan, path, {}, "");
     this.background.add(attempt);
     return attempt.outcome.finally(() => this.background.delete(attempt));
