@@ -7,12 +7,19 @@ import uuid
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 
+from redis.asyncio import Redis
 from saq import Queue, Worker
 from saq.job import TERMINAL_STATUSES
+from saq.queue.redis import RedisQueue
 
 RESULT_S = 60
 SWEEP_S = 24 * 3600
 """A worker sweeps at its start and then at this interval. A sweep aborts any job that is just being dequeued."""
+
+
+def open_queue(url: str) -> Queue:
+    """Without a socket timeout, which would end an idle worker's blocking read and lose a job that is in flight."""
+    return RedisQueue(Redis.from_url(url, socket_timeout=None))
 
 
 async def empty(_context: object, *, number: int) -> int:
@@ -22,7 +29,7 @@ async def empty(_context: object, *, number: int) -> int:
 @asynccontextmanager
 async def round_trips(url: str) -> AsyncIterator[Callable[[int], Awaitable[int]]]:
     """`Queue.apply` polls twice a second. This waits for the job's notification instead, which is much faster."""
-    queue = Queue.from_url(url)
+    queue = open_queue(url)
 
     async def round_trip(number: int) -> int:
         key = uuid.uuid4().hex
@@ -48,5 +55,5 @@ async def round_trips(url: str) -> AsyncIterator[Callable[[int], Awaitable[int]]
 
 if __name__ == "__main__":
     logging.getLogger("saq").setLevel(logging.ERROR)  # it warns of its idle tasks when it stops
-    jobs = Queue.from_url(sys.argv[1])
+    jobs = open_queue(sys.argv[1])
     asyncio.run(Worker(jobs, [("empty", empty)], concurrency=int(sys.argv[2]), timers={"sweep": SWEEP_S}).start())
