@@ -133,7 +133,8 @@ class TestRestoreUnderAnotherName:
         for step in ("$OLD_NAME", RESTORE, "simpul adopt"):
             small.follow(step, BACKUP)
         assert json.loads(small.run("kubectl exec $NAME-0 -- simpul cluster export -"))["keys"] == keys
-        small.wait_for("kubectl exec $NAME-0 -- simpul queue peek shop/kept", "saved")
+        key = small.run("kubectl exec $NAME-0 -- simpul keys create reader --allow queue:read:shop/")
+        small.wait_for(f"kubectl exec $NAME-0 -- env SIMPUL_KEY={key} simpul queue peek shop/kept", "saved")
 
 
 @pytest.fixture(scope="class")
