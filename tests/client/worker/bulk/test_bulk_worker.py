@@ -8,6 +8,7 @@ from decimal import Decimal
 
 import pytest
 from simpul import AlreadyDone, AsyncSimpul, Reject, Retry, current_job
+from simpul.queue import settling
 from simpul.worker.worker import running
 
 from tests.client.worker.running import until, workers_of
@@ -160,10 +161,12 @@ async def test_decision_about_one_message_does_not_apply_to_its_list(rows, clien
     assert (rows.stored, rows.dead()) == ([1, 3], dead)
 
 
-async def test_retry_without_an_attempt_applies_to_all_messages_at_once(rows):
+async def test_retry_without_an_attempt_applies_to_all_messages_at_once(rows, monkeypatch):
     def postpone(messages):
         raise Retry(count_attempt=False)
 
+    nack = settling.nack
+    monkeypatch.setattr(settling, "nack", lambda message, failure, _default_delay: nack(message, failure, FOR_EVER_S))
     rows.topic.publish_many([1, 2])
     async with rows.worker(postpone, max=2):
         await until(lambda: rows.topic.status().delayed == 2, "the retries")
