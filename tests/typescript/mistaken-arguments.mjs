@@ -1,6 +1,7 @@
 // Arguments that users of other libraries would guess. test_node_programs.py runs this with a real node.
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
+import { EventEmitter } from "node:events";
 import { test } from "node:test";
 import { inspect } from "node:util";
 
@@ -69,6 +70,12 @@ test("kick and redrive ignore options after the ids with a warning", async (t) =
   assertWarnings(log, /^kick ignores/, /^redrive ignores/);
 });
 
+test("kick and redrive accept a callback's index without a warning", async (t) => {
+  const { topic, log } = await topicWithMessage(t, { delayMs: 600_000 });
+  for (const method of [topic.kick, topic.redrive]) await Promise.all(Array.from([[], []], method, topic));
+  assertWarnings(log);
+});
+
 test("getOrPut ignores options after its function with a warning", async (t) => {
   const { sp, log } = client(t);
   await sp.cache.put("late options", "old");
@@ -83,14 +90,21 @@ test("stream warns of a listener and of a signal in place of its options", (t) =
   assertWarnings(log, /^stream calls no listener/, /^stream ignores a signal/);
 });
 
-for (const [what, extra, warnings] of [
-  ["an event's text", ["Hello"], [/^emit ignores/]],
-  ["an event's object", [{ text: "Hello" }], [/^emit ignores/]],
-  ["the arguments of forEach", [0, ["token"]], []],
-  ["an SDK's text so far", ["the token"], []],
+function sendText(listener, second) {
+  new EventEmitter().on("text", listener).emit("text", "token", second);
+}
+
+for (const [what, run, warnings] of [
+  ["an event's text", (job) => job.emit("token", "Hello"), [/^emit ignores/]],
+  ["an event's object", (job) => job.emit("token", { text: "Hello" }), [/^emit ignores/]],
+  ["the arguments of forEach", (job) => ["token"].forEach(job.emit, job), []],
+  ["an SDK's text so far", (job) => sendText(job.emit.bind(job), "the token"), []],
+  ["a callback's index", (job) => void Array.from(["token"], job.emit), []],
+  ["a listener's metadata", (job) => sendText(job.emit, { index: 0 }), []],
+  ["a listener's flag", (job) => sendText(job.emit, false), []],
 ]) {
   test(`emit ignores ${what} after its value, with ${warnings.length} warnings`, async (t) => {
-    const { job, log } = await durable(t, ({ emit }) => emit("token", ...extra));
+    const { job, log } = await durable(t, run);
     const values = [];
     for await (const { kind, value } of job.stream()) if (kind === "value") values.push(value);
     assert.deepEqual(values, ["token"]);

@@ -3,7 +3,7 @@
 import type { Schemas } from "../common/api";
 import { explainOldNodes } from "../common/errors";
 import { hide } from "../common/hide";
-import { hasExtraOptions, warnOfExtraArgument } from "../common/mistaken-arguments";
+import { hasExtraOptions, warnOfExtraArgument, warnUnlessIndex } from "../common/mistaken-arguments";
 import { newRequestId } from "../common/names";
 import { checkOptions, checkPositiveInteger, isCollection } from "../common/options";
 import { logHints, noteSubscriptions } from "../queue/hints";
@@ -222,7 +222,7 @@ export class Topic<Data = unknown> {
     const isObject = typeof which === "object" && which !== null;
     const { ids }: { ids?: unknown } = isObject ? selection(which, ["ids"]) : {};
     if (!Array.isArray(ids)) throw new TypeError('kick takes a list of ids: kick(["reminder-7"])');
-    warnOfExtraArgument(this.context.log, extra, "kick ignores its second argument: the messages become ready now.");
+    warnUnlessIndex(this.context.log, extra, "kick ignores its second argument: the messages become ready now.");
     return await kick(this.context.transport, this.source, ids as string[]);
   }
 
@@ -230,7 +230,7 @@ export class Topic<Data = unknown> {
   redrive(which?: Ids | (Omit<RedriveOptions, "ids"> & { ids?: Ids })): Promise<Redriven>;
   async redrive(which: object = {}, ...extra: unknown[]): Promise<Redriven> {
     const warning = "redrive ignores its second argument. Pass one object, as in redrive({ ids, restart: true }).";
-    warnOfExtraArgument(this.context.log, extra, warning);
+    warnUnlessIndex(this.context.log, extra, warning);
     const options: RedriveOptions = selection(which, ["ids", "max", "group", "to", "restart"]);
     const request = { ...this.source, ...options, restart: options.restart || undefined };
     return await redrive(this.context.transport, request);

@@ -44,10 +44,15 @@ export function warnOfExtraArgument(log: Logger, extra: unknown[], warning: stri
   if (isValue || hasExtraOptions(extra)) log.warnOnce(warning);
 }
 
-/** Warns of `emit("token", text)`, as for an EventEmitter. */
+/** Like `warnOfExtraArgument`, but accepts a number, because p-map and RxJS pass an index to their callbacks. */
+export function warnUnlessIndex(log: Logger, extra: unknown[], warning: string): void {
+  if (typeof extra[0] !== "number") warnOfExtraArgument(log, extra, warning);
+}
+
+/** Warns of `job.emit("token", text)`, as for an EventEmitter. */
 export function warnOfEventName(log: Logger, value: unknown, extra: unknown[]): void {
   if (typeof value !== "string" || extra.length !== 1) return;
-  // An SDK's stream calls its listener with a piece of text and all text so far, and `emit` may be that listener.
+  // An SDK's stream passes a piece of text and all text so far to its listener, which may be a bound `emit`.
   if (typeof extra[0] === "string" && extra[0].endsWith(value)) return;
   warnOfExtraArgument(log, extra, "emit ignores its second argument. Pass one value, as in emit({ type, data }).");
 }

@@ -51,6 +51,11 @@ export class Delivery {
     this.enqueuedAtMs = (message.ts ?? 0) * 1000;
     const task = (message.data as { task?: unknown } | null)?.task;
     const getSignal = () => this.signal;
+    const emitFrom = (receiver: unknown, value: unknown, extra: unknown[]) => {
+      this.emit(value);
+      // As a callback, `emit` has another receiver, and gets arguments that the program did not choose.
+      if (receiver === this.message) warnOfEventName(requests.log, value, extra);
+    };
     this.message = {
       topic: requests.source.topic,
       id,
@@ -64,9 +69,8 @@ export class Delivery {
         return getSignal();
       },
       progress: (value) => this.setProgress(value),
-      emit: (value: unknown, ...extra: unknown[]) => {
-        this.emit(value);
-        warnOfEventName(this.requests.log, value, extra);
+      emit(value: unknown, ...extra: unknown[]) {
+        emitFrom(this, value, extra);
       },
       step: (name, run) => this.run!.watch(this.steps.step(name, run)),
       sleep: (name, ms) => this.run!.watch(this.steps.sleep(name, ms)),
