@@ -15,6 +15,7 @@ from django.contrib.sessions.backends.cache import SessionStore as CacheSessionS
 
 _NAME_BYTES_MAX = 400
 _SESSION_PREFIX = "django.contrib.sessions."
+_SESSION_ID = r"[A-Za-z0-9]{32,}"
 _TOKEN = re.compile(
     r"""
       (?P<stars> \*+ )
@@ -55,12 +56,17 @@ def is_only_copy_of_session(key: object) -> bool:
     # The prefix of the engine `cached_db` begins with that of `cache`.
     if not settings.configured or str(key).startswith(f"{_SESSION_PREFIX}cached_db"):
         return False
-    # An empty prefix would match all other values, too.
-    prefixes = tuple(prefix for prefix in _session_prefixes(settings.SESSION_ENGINE) if prefix)
-    if not str(key).startswith(prefixes):
+    if not any(_names_session(str(key), prefix) for prefix in _session_prefixes(settings.SESSION_ENGINE)):
         return False
     store = import_module(settings.SESSION_ENGINE).SessionStore
     return isinstance(store, type) and issubclass(store, CacheSessionStore)
+
+
+def _names_session(key: str, prefix: str) -> bool:
+    """Whether the key is a session's. Other values can share a project's own prefix, as in `session:stats`."""
+    if not prefix or not key.startswith(prefix):
+        return False
+    return prefix == _SESSION_PREFIX or re.fullmatch(_SESSION_ID, key.removeprefix(prefix)) is not None
 
 
 def escape_pattern(text: object) -> str:

@@ -83,9 +83,13 @@ def test_conditional_set_of_too_large_a_session_raises_and_keeps_the_old_one(con
     [
         ("plain", "page"),
         ("plain", cached_db.KEY_PREFIX + "abc"),
+        ("own_prefix", "s:stats"),
+        ("own_prefix", f"s:{'a' * 32}:report"),
+        ("own_prefix", f"s:report:{'a' * 32}"),
         ("no_prefix", "page"),
+        ("no_prefix", "a" * 32),
         ("database", cached_db.KEY_PREFIX + "abc"),
-        ("database_with_own_prefix", "s:abc"),
+        ("database_with_own_prefix", "s:" + "a" * 32),
         ("not_installed", "page"),
     ],
 )
