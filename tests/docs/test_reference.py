@@ -141,7 +141,8 @@ OTHER_WORDS = {
     "remove_keys",  # defined in an example of shared-redis.md
     "wait_queue",  # a group of keys in lua/keys.toml
     "ignore_maxmemory",  # a function of lua/lib/memory.lua
-    "stop_grace_period",  # of Compose
+    *("stop_grace_period", "COMPOSE_PROJECT_NAME"),  # of Compose
+    "OLD_NAME",  # a shell variable in the chart's restore
     # variables of the compose file
     "COMPOSE_FILE",
     "LD_PRELOAD",
