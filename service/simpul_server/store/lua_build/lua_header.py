@@ -222,10 +222,19 @@ def values_of(text: str) -> tuple[Value, ...]:
     return tuple(found)
 
 
+MODULE_REPLY = re.compile(r"(?P<code>[A-Z_]+) \(from (?P<module>[\w/]+)\): \S")
+"""Begins a line that describes a module's reply to the reader, such as `OK (from lock/lib/grant): granted`.
+
+The module declares that reply and its values, so the line adds nothing to the contract.
+"""
+
+
 def replies_of(name: str, text: str) -> tuple[Reply, ...]:
     """The replies in lines of the form `CODE value value: meaning`. Raises BundleError."""
     found = []
     for line in filter(None, text.splitlines()):
+        if MODULE_REPLY.match(line):
+            continue
         head, _, about = line.partition(": ")
         code, _, values = head.partition(" ")
         if not re.fullmatch(r"[A-Z_]+", code):
