@@ -89,9 +89,9 @@ def lock(
     options = LockOptions((name,), ttl=ttl, wait=wait, shared=shared, limit=limit, once=once, metadata=about)
     sp = client(url)
     if sys.platform != "win32" and hasattr(os, "fork") and find_spec("termios"):
-        from simpul.cli import lock_with_keeper  # noqa: PLC0415
+        from simpul.cli.under_lock import lock_with_keeper  # noqa: PLC0415
 
         sys.exit(lock_with_keeper.run(sp, command, options))
-    from simpul.cli import lock_on_windows  # noqa: PLC0415
+    from simpul.cli.under_lock import lock_on_windows  # noqa: PLC0415
 
     sys.exit(lock_on_windows.run(sp, command, options))

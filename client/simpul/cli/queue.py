@@ -12,12 +12,12 @@ from typing import TYPE_CHECKING
 
 import click
 
-from simpul.cli import queue_dead_letters, queue_jobs, queue_rerun, queue_settings, queue_transfer
 from simpul.cli.data_input import argument_value, line_values
 from simpul.cli.main import Commands
 from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import as_line, compact, echo, echo_data, one_line
-from simpul.cli.queue_options import (
+from simpul.cli.queue_commands import queue_dead_letters, queue_jobs, queue_rerun, queue_settings, queue_transfer
+from simpul.cli.queue_commands.queue_options import (
     check_topic_name,
     counted,
     in_utc,
@@ -26,7 +26,7 @@ from simpul.cli.queue_options import (
     subscription_option,
     topic_of,
 )
-from simpul.cli.repeated_options import check_repeated_selectors
+from simpul.cli.queue_commands.repeated_options import check_repeated_selectors
 from simpul.error import SimpulError
 
 if TYPE_CHECKING:
@@ -151,7 +151,7 @@ def publish(
       simpul queue publish mails '{"to":"a@b.c"}' --id order-7
       tail -f orders.jsonl | simpul queue publish orders
     """
-    from simpul.cli.publish_batches import publish_each  # noqa: PLC0415
+    from simpul.cli.queue_commands.publish_batches import publish_each  # noqa: PLC0415
 
     if name is not None and len(data) != 1:
         raise click.UsageError("--id names one message: give one DATA")
@@ -230,7 +230,7 @@ def peek(
     Example:
       simpul queue peek mails --state dead
     """
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.topic_admin import dead_groups  # noqa: PLC0415
 
     source, hints = topic_of(topic, subscription, url), PrintedHints()
@@ -284,7 +284,7 @@ def search(
       simpul queue search orders user_id=4712 --state done
       simpul queue search orders TimeoutError --state dead
     """
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.search import searching  # noqa: PLC0415
 
     if text is None and key is None:

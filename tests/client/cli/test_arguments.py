@@ -7,7 +7,7 @@ from typing import Any
 import click
 import pytest
 from simpul.cli.main import cli
-from simpul.cli.queue_options import moment_of
+from simpul.cli.queue_commands.queue_options import moment_of
 
 
 def resolve(line: str) -> tuple[click.Command, click.Context, list[str]]:

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 from simpul import Deadlock, LockHeld, LockLost, NoAnswer, Simpul, SimpulError
-from simpul.cli.lock_exits import exit_code_for
+from simpul.cli.under_lock.lock_exits import exit_code_for
 from simpul.errors import FieldInvalid, StoreUnavailable
 
 from tests.client.cli.processes import PROGRAM, pids, run, running

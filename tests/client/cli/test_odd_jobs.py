@@ -9,8 +9,8 @@ import msgspec
 import pytest
 from click.testing import CliRunner
 from simpul import Simpul
-from simpul.cli import queue_options
 from simpul.cli.main import cli
+from simpul.cli.queue_commands import queue_options
 
 from tests.harness.support import NodeProcess
 

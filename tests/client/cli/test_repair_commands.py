@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 from simpul import Simpul, SimpulError, Topic
-from simpul.cli import queue_options
 from simpul.cli.main import cli
+from simpul.cli.queue_commands import queue_options
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory
 from simpul.queue.transfer import importing
 
@@ -239,7 +239,7 @@ def test_suggested_redrive_says_whose_letters_it_reaches_if_it_cannot_name_ids(
     sp: Simpul, node: NodeProcess, name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ours, theirs, grave = share_grave(sp, node, name)
-    monkeypatch.setattr("simpul.cli.shared_dead_letters._IDS_MAX", 0)
+    monkeypatch.setattr("simpul.cli.queue_commands.shared_dead_letters._IDS_MAX", 0)
     assert f"also redrives the letters of {theirs.name!r}" in queue("redrive", ours.name).stderr
     for verb, whose in (("read", "a topic that your API key may not read"), ("manage", "any other topic")):
         key = create_key(node, f"queue:manage:{ours.name}", f"queue:{verb}:{grave.name}")

@@ -8,9 +8,9 @@ from dataclasses import asdict
 import pytest
 from click.testing import CliRunner
 from simpul import JobFailed, Simpul
-from simpul.cli import queue_options
 from simpul.cli.main import cli
-from simpul.cli.stream_output import StreamPrinter
+from simpul.cli.queue_commands import queue_options
+from simpul.cli.queue_commands.stream_output import StreamPrinter
 from simpul.tasks.stream import StreamItem
 
 from tests.harness.support import NodeProcess

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from click.testing import CliRunner
 from simpul import Simpul, SimpulError
-from simpul.cli import queue_options
 from simpul.cli.main import cli
+from simpul.cli.queue_commands import queue_options
 
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.nodes.edited_releases import activate, active, stage, upgrade

@@ -12,8 +12,8 @@ import click
 
 from simpul.cli.options import json_option, url_option
 from simpul.cli.output import compact, echo
-from simpul.cli.queue_dead_letters import id_option
-from simpul.cli.queue_options import (
+from simpul.cli.queue_commands.queue_dead_letters import id_option
+from simpul.cli.queue_commands.queue_options import (
     check_topic_name,
     counted,
     in_utc,
@@ -79,7 +79,7 @@ def rerun(
       simpul queue rerun orders --step price --id order-7 --drop-signal approved
       simpul queue rerun orders --step price --search fulfil --stored-before 2026-01-31T09:00Z
     """
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.rerun import needing_attention, rerunning  # noqa: PLC0415
 
     if bool(ids) == (text is not None or key is not None):

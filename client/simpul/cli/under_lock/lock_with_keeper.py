@@ -27,9 +27,9 @@ from typing import NoReturn
 from msgspec.structs import replace
 
 from simpul.blocking import Held, Simpul
-from simpul.cli import process_group
-from simpul.cli.lock_exits import EXIT_LOST, EXIT_NOT_GRANTED, exit_code_for_start, report, report_lock_lost
-from simpul.cli.lock_holding import run_while_held, variables_of
+from simpul.cli.under_lock import process_group
+from simpul.cli.under_lock.lock_exits import EXIT_LOST, EXIT_NOT_GRANTED, exit_code_for_start, report, report_lock_lost
+from simpul.cli.under_lock.lock_holding import run_while_held, variables_of
 from simpul.common.clock import steady_s
 from simpul.lock.options import LockOptions
 

@@ -12,13 +12,13 @@ from click.core import ParameterSource
 
 from simpul.cli.options import json_option, url_option
 from simpul.cli.output import compact, echo, one_line
-from simpul.cli.queue_options import check_topic_name, counted, in_utc, subscription_option, topic_of
+from simpul.cli.queue_commands.queue_options import check_topic_name, counted, in_utc, subscription_option, topic_of
 from simpul.common.terminal_text import escaped
 from simpul.error import SimpulError
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
-    from simpul.cli.queue_hints import PrintedHints
+    from simpul.cli.queue_commands.queue_hints import PrintedHints
     from simpul.queue.purge import Purge
     from simpul.queue.redrive import Skipped
     from simpul.queue.topic_admin import RestingState
@@ -42,7 +42,7 @@ def dead(topic: str, subscription: str | None, url: str | None, as_json: bool) -
 
     Each line begins with the name of a group, for --group of `redrive` and `purge`.
     """
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.topic_admin import dead_groups  # noqa: PLC0415
 
     source, hints = topic_of(topic, subscription, url), PrintedHints()
@@ -100,7 +100,7 @@ def redrive(
       simpul queue redrive mails --id order-7
       simpul queue redrive mails --group 3f1c0a9be274
     """
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.redrive import Redrive  # noqa: PLC0415
 
     if sum(map(bool, (ids, reason, group is not None))) > 1:
@@ -163,7 +163,7 @@ def purge(
       simpul queue purge mails --state dead
       simpul queue purge mails --id order-7
     """
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.purge import Purge  # noqa: PLC0415
 
     if ids and group is not None:

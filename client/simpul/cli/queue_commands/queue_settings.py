@@ -8,7 +8,7 @@ import click
 
 from simpul.cli.options import Seconds, json_option, url_option
 from simpul.cli.output import as_line, compact, echo
-from simpul.cli.queue_options import (
+from simpul.cli.queue_commands.queue_options import (
     check_topic_name,
     status_for_hint,
     subscription_option,
@@ -148,7 +148,7 @@ def _setting(name: str, value: object) -> str:
 @url_option
 def pause(topic: str, only: str | None, subscription: str | None, url: str | None) -> None:
     """Pause publishing to TOPIC and deliveries from it, until `simpul queue resume`."""
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue import topic_status  # noqa: PLC0415
     from simpul.queue.hints import elsewhere_in  # noqa: PLC0415
 
@@ -167,7 +167,7 @@ def pause(topic: str, only: str | None, subscription: str | None, url: str | Non
 @url_option
 def resume(topic: str, only: str | None, subscription: str | None, url: str | None) -> None:
     """End a pause of TOPIC. Its subscriptions have pauses of their own."""
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue import topic_status  # noqa: PLC0415
     from simpul.queue.hints import elsewhere_in  # noqa: PLC0415
 

@@ -14,7 +14,7 @@ import click
 
 from simpul.cli.options import Unreadable, url_option
 from simpul.cli.output import echo
-from simpul.cli.queue_options import counted, topic_of
+from simpul.cli.queue_commands.queue_options import counted, topic_of
 from simpul.common.clock import steady_s
 from simpul.common.terminal_text import escaped_json
 from simpul.error import SimpulError
@@ -126,7 +126,7 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
 
     TOPIC also gets the pauses of the file. To keep a pause of your own, stop the workers, import, and pause again.
     """
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.transfer import importing, is_file_error, require_export  # noqa: PLC0415
 
     origin = "standard input" if file.name == "<stdin>" else file.name
@@ -166,7 +166,7 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
 
 def _advice(command: str, topic: str, summary: Exported | Imported) -> str:
     """The end of a sentence. The command comes last, so that it can be copied."""
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
 
     each = ", also with each --subscription" if summary.subscriptions else ""
     return f"{each}: {PrintedHints().command(command, topic=topic)}"

@@ -11,8 +11,8 @@ import msgspec
 from simpul.api_types import SearchPage, SearchRequest
 from simpul.blocking.topic import Topic
 from simpul.cli.output import echo
-from simpul.cli.queue_hints import PrintedHints
-from simpul.cli.queue_options import status_for_hint
+from simpul.cli.queue_commands.queue_hints import PrintedHints
+from simpul.cli.queue_commands.queue_options import status_for_hint
 from simpul.error import SimpulError
 from simpul.transport.call import call
 

@@ -10,11 +10,11 @@ import click
 import msgspec
 
 from simpul.cli.data_input import has_pending_input, single_value
-from simpul.cli.job_waits import describe_wait, explain_kick
 from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import as_line, compact, echo, one_line
-from simpul.cli.queue_dead_letters import explain_unmatched_ids, print_count
-from simpul.cli.queue_options import check_topic_name, in_utc, subscription_option, topic_of
+from simpul.cli.queue_commands.job_waits import describe_wait, explain_kick
+from simpul.cli.queue_commands.queue_dead_letters import explain_unmatched_ids, print_count
+from simpul.cli.queue_commands.queue_options import check_topic_name, in_utc, subscription_option, topic_of
 from simpul.common.spelling import is_typo_of
 from simpul.error import SimpulError
 from simpul.queue.cron import step_warning
@@ -47,7 +47,7 @@ def find(
       simpul queue find mails order-7
       simpul queue find images job-3 --wait 60 --json | jq .result
     """
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.hints import elsewhere_in  # noqa: PLC0415
     from simpul.queue.topic_admin import found  # noqa: PLC0415
     from simpul.tasks.jobs import finding  # noqa: PLC0415
@@ -112,7 +112,7 @@ def stream(
     Example:
       simpul queue stream chats chat-7
     """
-    from simpul.cli.stream_output import StreamPrinter  # noqa: PLC0415
+    from simpul.cli.queue_commands.stream_output import StreamPrinter  # noqa: PLC0415
     from simpul.tasks.stream import StreamReader  # noqa: PLC0415
 
     source = topic_of(topic, subscription, url)
@@ -163,7 +163,7 @@ def signal(
     Example:
       simpul queue signal orders order-7 approved '{"by": "ops"}'
     """
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.tasks import jobs  # noqa: PLC0415
 
     source = topic_of(topic, subscription, url)
@@ -226,9 +226,9 @@ def cancel(
       simpul queue cancel images job-3
       simpul queue cancel orders --key customer-7 --dry-run
     """
-    from simpul.cli.cancel_by_key import cancel_by_key  # noqa: PLC0415
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
-    from simpul.cli.redriven_copies import report_copies  # noqa: PLC0415
+    from simpul.cli.queue_commands.cancel_by_key import cancel_by_key  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.redriven_copies import report_copies  # noqa: PLC0415
     from simpul.errors import MessageUnknown  # noqa: PLC0415
     from simpul.queue.topic_admin import cancel_state  # noqa: PLC0415
 
@@ -276,7 +276,7 @@ def kick(
     Example:
       simpul queue kick mails reminder-7
     """
-    from simpul.cli.queue_hints import PrintedHints  # noqa: PLC0415
+    from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.kick import kicking  # noqa: PLC0415
 
     ids += option_ids

@@ -17,8 +17,8 @@ from typing import Any
 from msgspec.structs import replace
 
 from simpul.blocking import Held, Simpul
-from simpul.cli.lock_exits import EXIT_LOST, exit_code_for_start, report_lock_lost
-from simpul.cli.lock_holding import run_while_held, variables_of
+from simpul.cli.under_lock.lock_exits import EXIT_LOST, exit_code_for_start, report_lock_lost
+from simpul.cli.under_lock.lock_holding import run_while_held, variables_of
 from simpul.lock.options import LockOptions
 
 _POLL_INTERVAL_S = 0.02

@@ -15,9 +15,9 @@ import time
 from collections.abc import Callable, Mapping, Sequence
 from types import FrameType
 
-from simpul.cli import background_processes, command_processes, terminal
-from simpul.cli.lock_exits import report
-from simpul.cli.lock_holding import OWNER_VARIABLE
+from simpul.cli.under_lock import background_processes, command_processes, terminal
+from simpul.cli.under_lock.lock_exits import report
+from simpul.cli.under_lock.lock_holding import OWNER_VARIABLE
 from simpul.common.process_table import Process
 
 assert sys.platform != "win32"  # noqa: S101 - for mypy

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from simpul.blocking import Held, Lock, Simpul
-from simpul.cli.lock_exits import EXIT_LOST, exit_code_for
 from simpul.cli.output import echo
+from simpul.cli.under_lock.lock_exits import EXIT_LOST, exit_code_for
 from simpul.common.owner import thread_owner
 from simpul.error import AlreadyDone, SimpulError
 from simpul.lock.once import mark_done
