@@ -23,7 +23,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-core test-full test-slow test-release test-middle-pythons test-newest-python test-core-and-client test-full-newest-python test-all check check-rest check-release linters lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos second-faults newest-environment install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
+.PHONY: help help-all run redis servers test test-core test-full test-slow test-release test-middle-pythons test-newest-python test-core-and-client test-full-newest-python test-all check check-rest check-release linters lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos second-faults newest-environment install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
 
 ##@ Start here
 
@@ -39,17 +39,31 @@ test-core: $(VENV)/.core redis
 	@$(PYTEST) -n 3 -m "not slow" $(CORE_FILES)
 	@echo "More tests: make test-full (all logic, TypeScript, integrations), make test-slow (clusters under faults), make check (all of CI)"
 
+load: $(VENV)/.locust  ## locust against a running cluster; ARGS="--headless -u 50 -r 50 -t 1m"
+	@$(BIN)/locust -f loadtest/locustfile.py --host http://127.0.0.1:8001 $(ARGS)
+
 generate: $(VENV)/.test  ## Regenerate the derived files: errors, reference pages, OpenAPI, the blocking client
 	@$(BIN)/python -m tools.generate
 
-check: linters test-full test-newest-python test-slow install-test  ## The linters and tests of CI. It leaves out check-release, long generated runs, other projects' suites, generated clients, hosts, Compose and Kubernetes
+linters: lint imports lua types js-lint  ## All linters and type checkers
 
-check-release:  ## What CI has no time for: full matrices, further seeds and faults, older releases, a rolling upgrade, benchmark smoke runs, more tests on Python 3.12 to 3.14
-	@$(MAKE) --no-print-directory --keep-going test-release test-middle-pythons test-full-newest-python upgrade-test second-faults
+# It leaves out check-release, long generated runs, other projects' suites, generated clients, hosts, Compose and Kubernetes.
+check: linters test-full test-newest-python test-slow install-test  ## The linters and tests of CI
+
+clean:  ## Remove the virtual environment and caches; the data in .simpul stays
+	@rm -rf $(VENV) build dist .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
+	@rm -rf $(JS)/node_modules $(JS)/dist $(JS)/src/openapi.ts
+	@find . -name __pycache__ -not -path './.git/*' -prune -exec rm -rf {} +
+
+# Lists each target that has a description, under the heading that precedes it in this file.
+list_targets = awk -F ':.*\#\# ' '/^\#\#@ / {printf "\n%s\n", substr($$0, 5)} /^[a-z-]+:.*\#\# / {printf "  make %-19s %s\n", $$1, $$2}'
+help:
+	@sed '/^##@ While you change/,$$d' $(MAKEFILE_LIST) | $(list_targets)
+
+help-all:  ## List all targets, including fault injection, benchmarks and releases
+	@$(list_targets) $(MAKEFILE_LIST)
 
 ##@ While you change the code
-
-linters: lint imports lua types js-lint  ## All linters and type checkers
 
 with_node = if tools/has-node; then $(1); else echo "$@: SKIPPED, there is no Node 20 with npm (make node)"; fi
 js:  ## Build the TypeScript client with tsc --strict; its types are made from docs/api_spec.yaml
@@ -82,15 +96,6 @@ $(JS)/dist/index.js: $(JS)/node_modules/.package-lock.json $(wildcard $(JS)/src/
 
 $(JS)/node_modules/.package-lock.json: $(JS)/package-lock.json
 	@echo "installing the tools of the TypeScript client"; cd $(JS) && npm ci --loglevel error --no-audit --no-fund --ignore-scripts > /dev/null
-
-clean:  ## Remove the virtual environment and caches; the data in .simpul stays
-	@rm -rf $(VENV) build dist .mypy_cache .pytest_cache .ruff_cache .import_linter_cache .hypothesis
-	@rm -rf $(JS)/node_modules $(JS)/dist $(JS)/src/openapi.ts
-	@find . -name __pycache__ -not -path './.git/*' -prune -exec rm -rf {} +
-
-# Lists each target that has a description, under the heading that precedes it in this file.
-help:  ## Show this list
-	@awk -F ':.*## ' '/^##@ / {printf "\n%s\n", substr($$0, 5)} /^[a-z-]+:.*## / {printf "  make %-19s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 ##@ More of the test suite (see tests/README.md)
 
@@ -131,6 +136,9 @@ newest-environment:
 
 # With ARGS, test-slow includes the tests of test-release.
 test-all: test-full test-slow $(if $(ARGS),,test-release) test-middle-pythons test-full-newest-python install-test  ## make test-full (also on Python 3.14), test-slow, test-release, test-middle-pythons and install-test
+
+check-release:  ## What CI has no time for: full matrices, further seeds and faults, older releases, a rolling upgrade, benchmark smoke runs, more tests on Python 3.12 to 3.14
+	@$(MAKE) --no-print-directory --keep-going test-release test-middle-pythons test-full-newest-python upgrade-test second-faults
 
 check-rest: linters test-slow install-test  ## All of make check except test-full and the tests on other versions of Python
 
@@ -201,13 +209,10 @@ django-test: $(VENV)/.test redis  ## Django's own tests of caches and sessions, 
 clients: $(VENV)/.test redis  ## Generate clients from the OpenAPI document, and run each against a cluster; needs Node.js
 	@$(BIN)/python -m tests.generated_clients
 
-##@ Benchmarks and load
+##@ Benchmarks
 
 bench: $(VENV)/.test $(VENV)/.load redis  ## The measurements of docs/performance.md; ARGS="peers jobs" chooses some, ARGS="--against main" compares
 	@$(BIN)/python -m loadtest $(ARGS)
-
-load: $(VENV)/.locust  ## locust against a running cluster; ARGS="--headless -u 50 -r 50 -t 1m"
-	@$(BIN)/locust -f loadtest/locustfile.py --host http://127.0.0.1:8001 $(ARGS)
 
 ##@ Optional programs for the tests
 
