@@ -126,7 +126,8 @@ def test_service_of_a_stopped_wrapper_is_killed_when_the_lock_is_lost(name, wrap
 def test_sigterm_for_every_process_reaches_the_service_once_and_lets_it_finish(sp, name, monkeypatch):
     # A busy machine can exceed the real time limits.
     Path("sitecustomize.py").write_text(
-        "from simpul.cli.under_lock import process_group as module\nmodule._BROADCAST_WAIT_S = module._BROADCAST_VALID_S = 600\n"
+        "from simpul.cli.under_lock import process_group as module\n"
+        "module._BROADCAST_WAIT_S = module._BROADCAST_VALID_S = 600\n"
     )
     monkeypatch.setenv("PYTHONPATH", os.getcwd(), prepend=os.pathsep)
     lock = name()
