@@ -197,9 +197,9 @@ def _yaml(block: Block, _stage: Stage, _shell: Shell, _known: dict[str, str], _:
 
 
 def _lua(block: Block, stage: Stage, _shell: Shell, _known: dict[str, str], _: str) -> str:
-    """A whole script, from its header on, must be one that the bundle takes; other Lua is quoted from the sources."""
+    """Lua is quoted from the sources, unless it is a whole script with a new name, which the build must accept."""
     header = re.match(r"--- (\w+)\.(\w+): ", block.text)
-    if header is None:
+    if header is None or f"{header[1]}.{header[2]}" in bundle.shipped().scripts:
         quoted = any(block.text in path.read_text(encoding="utf-8") for path in (ROOT / "lua").rglob("*.lua"))
         assert quoted, f"{block} is not a part of any file in lua/"
         return ""

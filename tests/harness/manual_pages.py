@@ -93,7 +93,7 @@ def page(name: str) -> Page:
 
 def all_pages() -> list[Page]:
     names = sorted(str(path.relative_to(ROOT)) for path in (ROOT / "docs").rglob("*.md"))
-    return [page(name) for name in ["README.md", *names]]
+    return [page(name) for name in ["README.md", "lua/README.md", *names]]
 
 
 def steps(block: Block) -> list[Step]:

@@ -2,7 +2,7 @@
 hashes.
 
 A script's header is its contract, and is checked: all names in it must be used, and all used names must be in it.
-`docs/contributing.md#lua` describes the format.
+`lua/README.md` describes the format.
 """
 
 import hashlib

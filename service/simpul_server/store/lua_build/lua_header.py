@@ -1,6 +1,6 @@
 """Reads the header of a Lua script. It is the script's contract, with the names of its arguments and replies.
 
-`docs/contributing.md` describes the format. Positions in KEYS and ARGV are computed here, so nobody has to write them.
+`lua/README.md` describes the format. Positions in KEYS and ARGV are computed here, so nobody has to write them.
 """
 
 import re
