@@ -5,7 +5,16 @@ from importlib import import_module
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-MODULES = ("errors", "client_modules", "reference_pages", "client_pages", "alert_rules", "lua_limits", "public_surface")
+MODULES = (
+    "errors",
+    "path_lists",
+    "client_modules",
+    "reference_pages",
+    "client_pages",
+    "alert_rules",
+    "lua_limits",
+    "public_surface",
+)
 
 
 def generated_files() -> Iterator[tuple[Path, str]]:

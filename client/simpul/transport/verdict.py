@@ -13,29 +13,12 @@ import msgspec
 
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import BY_CODE
-from simpul.transport.call import UPKEEP, Call
+from simpul.transport.call import Call
 from simpul.transport.error_messages import detail_and_action
+from simpul.transport.paths import OPERATOR_PATHS, OPERATOR_PREFIX, PLAIN_OK, SETTLED, SUCCESS_PATTERNS, UPKEEP
 
-_PLAIN_OK = rb'^\{\s*\}|"(ok|success)"\s*:\s*true|"status"\s*:\s*"(ok|success)"'
-"""What a mock of a node may send where the client reads no field."""
-_SETTLED = rb'"(n?ack(ed)?|buried|downgraded|extended|released|results|state|undelivered|visibility_ms)"'
-_SIGNS_OF_SUCCESS = {
-    path: re.compile(pattern)
-    for path, pattern in {
-        **dict.fromkeys(UPKEEP, _SETTLED + b"|" + _PLAIN_OK),
-        "/lock/acquire": rb'"(granted|tokens?)"',
-        "/lock/renew": rb'"(renewed|ttl_ms)"',
-        "/queue/children": rb'"step"',
-        "/queue/consume": rb'"receipt"|"messages"|"message"\s*:\s*null|^\{\s*\}',
-        "/queue/fail-step": rb'"state"',
-        "/queue/heartbeat": rb'"cancelling"',
-        "/queue/on-failure": rb'"released"',
-        "/queue/publish": rb'"ids?"',
-        "/queue/step": rb'"(state|steps)"',
-        "/queue/steps": rb'"steps"',
-        "/queue/suspend": rb'"suspended"',
-    }.items()
-}
+_UPKEEP_PATTERNS = dict.fromkeys(UPKEEP, SETTLED + b"|" + PLAIN_OK)
+_SIGNS_OF_SUCCESS = {path: re.compile(pattern) for path, pattern in (_UPKEEP_PATTERNS | SUCCESS_PATTERNS).items()}
 """What the client needs from these responses. A gateway's maintenance notice may be JSON with status 200."""
 _NOTICE_FIELD = re.compile("code|detail|errors?|maintenance|message|msg|ok|status|statusCode|success")
 """On other paths, a notice has only these fields. A node sends some of them among others, in any order."""
@@ -44,10 +27,6 @@ _CONFLICTS = (409, 412, 422)
 """Statuses that only the application behind a proxy sends."""
 _TRANSIENT = (404, 408, 429)
 """A proxy's 4xx that may end by itself. Traefik responds with 404 while it has no route."""
-_OPERATOR_PATH = re.compile(
-    r"/(access|cluster|health|scripts|test)\b|/(lock/force-release|queue/(delete|import|kick|pause|purge|settings))$"
-)
-"""Paths that a proxy may close on purpose."""
 _CLOSED = (401, 403, 404, 405)
 _SMALL_BYTES = 1024
 """No proxy's size limit is below this."""
@@ -59,7 +38,7 @@ def is_success(call: Call, status: int, body: bytes) -> bool:
         return False
     if call.body and (sign := _SIGNS_OF_SUCCESS.get(call.path)):  # GET /queue/publish reads a topic of that name
         return sign.search(body) is not None
-    if body.startswith(b'{"ok":true') or not _MAY_BE_NOTICE.match(body) or re.search(_PLAIN_OK, body):
+    if body.startswith(b'{"ok":true') or not _MAY_BE_NOTICE.match(body) or re.search(PLAIN_OK, body):
         return True
     return not all(map(_NOTICE_FIELD.fullmatch, _fields_of(body)))
 
@@ -92,6 +71,11 @@ def _concerns_lease(call: Call) -> bool:
     return bool(call.body) and (call.path in UPKEEP or call.path == "/queue/consume" or call.is_atomic_ack)
 
 
+def _is_for_operators(path: str) -> bool:
+    """Whether a proxy may close this path on purpose."""
+    return path in OPERATOR_PATHS or re.match(OPERATOR_PREFIX, path) is not None
+
+
 def is_denial(status: int) -> bool:
     """Whether a proxy's status says that it does not pass on such a request."""
     return 400 <= status < 500 and status not in _TRANSIENT
@@ -112,7 +96,7 @@ def foreign_error(
             f"A proxy at {address} refuses the {len(call.body)} bytes of {call.path} as too large (HTTP 413).",
             "Raise its limit for request bodies to 4 MB: in nginx, that is client_max_body_size.",
         )
-    elif status in _CLOSED and _OPERATOR_PATH.match(call.path):
+    elif status in _CLOSED and _is_for_operators(call.path):
         error = SimpulError(detail, f"{action} If it is a proxy, it must pass on {call.path}.")
     elif 400 <= status < 500 and (is_denied or not (has_reached_node or call.path in UPKEEP)):
         error = refusal_of(status, body) or SimpulError(detail, action)

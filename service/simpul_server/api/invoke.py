@@ -54,6 +54,8 @@ class BoundOperation:
         self.guards: Guards = services[Guards]
         self.traffic = self.guards.traffic
         self.memory = declared.memory if isinstance(declared, Operation) else STORES_NOTHING
+        is_upkeep = isinstance(declared, Operation) and declared.upkeep_lane is not None
+        self.pace_of = partial(pace_of, self.path, is_always_upkeep=is_upkeep)
         self.context = copy_context()
         """Each request runs in a copy of this context. That is cheaper than setting its variables each time."""
         self.context.run(REFUSED_FROM.set, self.memory.refused_from)
@@ -140,7 +142,7 @@ async def invoke(operation: BoundOperation, request: Request, caller: RemoteCall
         access = caller.authenticate(operation.path, needs_key=operation.needs_key)
         if access.tenant and operation.path not in PROBES:
             use = caller.tenant_use = operation.guards.quotas.of(access.tenant)
-            if use.requests_per_s and (admission := use.admit(caller, pace_of(operation.path, request))):
+            if use.requests_per_s and (admission := use.admit(caller, operation.pace_of(request))):
                 await admission
                 # The key may have been revoked while the request waited.
                 access = caller.authenticate(operation.path, needs_key=operation.needs_key)

@@ -8,7 +8,7 @@ import pkgutil
 from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import KW_ONLY, dataclass, field
 from functools import cached_property, partial
-from typing import Any, NamedTuple, TypeVar, get_args, get_type_hints
+from typing import Any, Literal, NamedTuple, TypeVar, get_args, get_type_hints
 
 import msgspec
 
@@ -22,6 +22,9 @@ Services = Mapping[type, Any]
 """The services that the functions of one node use, by type."""
 Perform = Callable[[Any, Caller], Awaitable[Any]]
 """Performs an operation, given the request and its caller."""
+UpkeepLane = Literal["renewals", "locks", "deliveries"]
+"""A class of requests with its own connections in a client: renewals of leases, other changes to holds, or other
+changes to deliveries."""
 Function = TypeVar("Function", bound=Callable[..., Awaitable[Any]])
 
 
@@ -129,6 +132,15 @@ class Operation(Declared):
     """Whether If-Match and If-None-Match can replace `if_version`."""
     is_idempotent: bool = False
     """Whether a repeat changes nothing more, even a late one. An operation that only reads need not say so."""
+    upkeep_lane: UpkeepLane | None = None
+    """Set this if the operation renews or ends a hold or a delivery. It is then exempt from the tenant's quota of
+    requests, and clients send it in this lane, where it does not wait behind ordinary requests."""
+    success_pattern: str = ""
+    """A regular expression, valid in Python and JavaScript, that is found in the body of every successful response.
+    Clients use it to recognize a gateway's notice with status 200. Without one, they apply a general rule."""
+    proxy_rule: Literal["closed", "may_be_closed"] | None = None
+    """Set this if an operation on locks, queues or caches is for operators. Clients then do not retry it when a proxy
+    refuses its path. The manual's proxy refuses only the `closed` paths, because programs need the others too."""
     variant: Variant | None = None
     """It is tried only if the body does not fit `request`, so that the usual form costs no more."""
     combined_form: CombinedForm | None = None

@@ -140,6 +140,7 @@ _TOKENS = {"r1": 68_719_476_737, "r2": 68_719_476_738}
     name="acquireLock",
     memory=BEGUN.unless("a lease of more than 60 s", LONG_LEASE, lambda request: request.ttl_ms > LEASE_MS_SHORT),
     needs=(Need("lock:use", "resource"),),
+    success_pattern=r'"(granted|tokens?)"',
     errors=(
         LockHeld,
         LockDeadlock,

@@ -57,6 +57,7 @@ _TOKEN = 68_719_476_737
     name="downgradeLock",
     memory=ENDING,
     needs=(Need("lock:use", "resource"),),
+    upkeep_lane="locks",
     errors=(LockNotHeld, TokenStale, LockModeMismatch, LockQuarantine, NoDelegation, LeaseNotCovered),
     refusal={"downgraded": False},
     examples=(

@@ -73,6 +73,7 @@ class ForceReleased(msgspec.Struct, kw_only=True):
     name="forceReleaseLock",
     memory=ENDING,
     needs=(Need("lock:force", "resource"),),
+    proxy_rule="closed",
     errors=(NoSuchHold, NotCommitted, DecisionUnknown),
     refusal={"released": False},
     examples=(

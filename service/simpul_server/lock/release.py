@@ -71,6 +71,7 @@ class ReleasedAll(msgspec.Struct):
     name="releaseLock",
     memory=ENDING,
     needs=(Need("lock:use", "resource"),),
+    upkeep_lane="locks",
     errors=(LockNotHeld, TokenStale),
     refusal={"released": False},
     examples=(Example({"resource": "r1", "owner": "alice"}, Released()),),

@@ -12,8 +12,9 @@ import msgspec
 import pytest
 from simpul import NoAnswer, SimpulError
 from simpul.errors import BY_CODE
-from simpul.transport.call import UPKEEP, Call
+from simpul.transport.call import Call
 from simpul.transport.nodes import Nodes
+from simpul.transport.paths import UPKEEP
 from simpul.transport.retry_policy import Exchange
 from simpul.transport.verdict import is_success
 

@@ -12,8 +12,6 @@ from simpul.errors import ScopeMissing
 
 from simpul_server.access.credential import Credential
 from simpul_server.api.quotas.refusal_pace import REFUSED_PER_S_MIN
-from simpul_server.api.quotas.upkeep import UPKEEP
-from simpul_server.catalog import OPERATIONS
 from simpul_server.http.connection_limits import Step
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.rate import BURST_S
@@ -124,7 +122,6 @@ def test_a_tenant_beyond_its_quota_keeps_its_locks_and_deliveries(
         ):
             wire.send(post(path, body, key))
             assert wire.answer().status == status, path
-    assert UPKEEP.issubset(one.path for one in OPERATIONS)
 
 
 def test_throttled_emits_delay_no_other_request_of_their_tenant(limited: LoopNode, tenant: Callable[..., str]) -> None:

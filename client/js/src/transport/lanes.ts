@@ -8,25 +8,6 @@
  */
 export type Lane = "default" | "renewals" | "locks" | "deliveries" | "fills" | "attempts" | "waits" | "unlimited";
 
-/** The requests that keep or end a lease, and their lanes. */
-export const UPKEEP: Record<string, Lane> = {
-  "/lock/downgrade": "locks",
-  "/lock/release": "locks",
-  "/lock/renew": "renewals",
-  "/queue/ack": "deliveries",
-  "/queue/bury": "deliveries",
-  "/queue/children": "deliveries",
-  "/queue/extend": "renewals",
-  "/queue/fail-step": "deliveries",
-  "/queue/heartbeat": "deliveries",
-  "/queue/nack": "deliveries",
-  "/queue/on-failure": "deliveries",
-  "/queue/step": "deliveries",
-  "/queue/steps": "deliveries",
-  "/queue/suspend": "deliveries",
-  "/queue/undeliver": "deliveries",
-};
-
 /** The lane of a request that does not wait, if its fields decide that. */
 export function laneByFields(path: string, request: unknown): Lane | undefined {
   const { fill_token, timeout, operations } = request as {

@@ -8,34 +8,14 @@
 import type { Schemas } from "../common/api";
 import { SimpulError } from "../common/errors";
 import type { Response } from "./connection";
-import { UPKEEP } from "./lanes";
+import { OPERATOR_PATHS, OPERATOR_PREFIX, PLAIN_OK, SETTLED, SUCCESS_PATTERNS, UPKEEP } from "./paths";
 
-/** What the client needs from these responses. A gateway's maintenance notice may be JSON with status 200. */
-const SIGNS_OF_SUCCESS: Record<string, RegExp> = {
-  "/lock/acquire": /"(granted|tokens?)"/,
-  "/lock/renew": /"(renewed|ttl_ms)"/,
-  "/queue/children": /"step"/,
-  "/queue/consume": /"receipt"|"messages"|"message"\s*:\s*null|^\{\s*\}/,
-  "/queue/fail-step": /"state"/,
-  "/queue/heartbeat": /"cancelling"/,
-  "/queue/on-failure": /"released"/,
-  "/queue/publish": /"ids?"/,
-  "/queue/step": /"(state|steps)"/,
-  "/queue/steps": /"steps"/,
-  "/queue/suspend": /"suspended"/,
-};
-const SETTLED = /"(n?ack(ed)?|buried|downgraded|extended|released|results|state|undelivered|visibility_ms)"/;
-/** What a mock of a node may send where the client reads no field. */
-const PLAIN_OK = /^\{\s*\}|"(ok|success)"\s*:\s*true|"status"\s*:\s*"(ok|success)"/;
-/** On other paths, a notice has only these fields. A node sends some of them among others, in any order. */
+/** A gateway's notice with status 200 has only these fields. A node sends some of them among others, in any order. */
 const NOTICE_FIELD = /^(code|detail|errors?|maintenance|message|msg|ok|status|statusCode|success)$/;
 /** Statuses that only the application behind a proxy sends. */
 const CONFLICTS = [409, 412, 422];
 /** A proxy's 4xx that may end by itself. Traefik responds with 404 while it has no route. */
 const TRANSIENT = [404, 408, 429];
-/** Paths that a proxy may close on purpose. */
-const OPERATOR_PATH =
-  /^\/((access|cluster|health|scripts|test)\b|(lock\/force-release|queue\/(delete|import|kick|pause|purge|settings))$)/;
 const CLOSED = [401, 403, 404, 405];
 /** No proxy's size limit is below this. */
 const SMALL_BYTES = 1024;
@@ -64,11 +44,16 @@ export function successOf(path: string, { status, text }: Response): Record<stri
   const fields = status < 300 ? parseObject(text) : undefined;
   if (!fields) return undefined;
   const isNotice = path in UPKEEP ? !SETTLED.test(text) : Object.keys(fields).every((name) => NOTICE_FIELD.test(name));
-  return (SIGNS_OF_SUCCESS[path]?.test(text) ?? (!isNotice || PLAIN_OK.test(text))) ? fields : undefined;
+  return (SUCCESS_PATTERNS[path]?.test(text) ?? (!isNotice || PLAIN_OK.test(text))) ? fields : undefined;
 }
 
 function concernsLease(path = ""): boolean {
   return path in UPKEEP || path === "/queue/consume";
+}
+
+/** Whether a proxy may close this path on purpose. */
+function isForOperators(path = ""): boolean {
+  return OPERATOR_PATHS.has(path) || OPERATOR_PREFIX.test(path);
 }
 
 /** Nodes of all releases send `retry`, but a mock of one may not. Gateways send a `code` too, with a `message`. */
@@ -96,7 +81,7 @@ export function refusalOf(status: number, text: string, address: string, sent: S
   if (!isFromNode(status, fields, sent.path)) {
     const error = foreignError(status, text, address, sent);
     // A final denial keeps the gateway's code.
-    if (error.retry !== "no" || status === 413 || OPERATOR_PATH.test(sent.path ?? "")) return error;
+    if (error.retry !== "no" || status === 413 || isForOperators(sent.path)) return error;
   }
   const { code, detail = "", action = "" } = fields as Schemas["Problem"];
   return new SimpulError(code, detail, ACTIONS[code] ?? action, { ...fields, status });
@@ -116,7 +101,7 @@ function foreignError(status: number, text: string, address: string, sent: Sent)
   if (status === 413 && bytes > SMALL_BYTES && path !== "/lock/renew") {
     detail = `A proxy at ${address} refuses the ${bytes} bytes of ${path} as too large (HTTP 413).`;
     action = "Raise its limit for request bodies to 4 MB: in nginx, that is client_max_body_size.";
-  } else if (CLOSED.includes(status) && OPERATOR_PATH.test(path)) {
+  } else if (CLOSED.includes(status) && isForOperators(path)) {
     action += ` If it is a proxy, it must pass on ${path}.`;
   } else if (status < 400 || status >= 500 || (hasReachedNode && !isDenied) || path in UPKEEP) {
     action += " The request may have been executed.";

@@ -14,14 +14,6 @@ from simpul_server.api.request import Request
 PaceKind = Literal["quota", "upkeep", "emit"]
 """Which of its tenant's rate limits a request counts against."""
 
-UPKEEP = frozenset(
-    (
-        *("/lock/renew", "/lock/downgrade", "/lock/release"),
-        *("/queue/extend", "/queue/ack", "/queue/nack", "/queue/bury", "/queue/undeliver", "/queue/heartbeat"),
-        *("/queue/steps", "/queue/step", "/queue/suspend", "/queue/fail-step", "/queue/children", "/queue/on-failure"),
-    )
-)
-"""Operations that are upkeep whatever their fields say."""
 _ONCE_MARKER = ("simpul:done:{", "}:unfinished")
 """Beginning and end of the key that a client removes when the work of a lock with `once` is done."""
 
@@ -52,15 +44,16 @@ class _Removal(msgspec.Struct):
 _BY_FIELDS: dict[str, type[_Group | _Removal]] = {"/atomic": _Group, "/cache/invalidate": _Removal}
 
 
-def pace_of(path: str, request: Request) -> PaceKind:
+def pace_of(path: str, request: Request, *, is_always_upkeep: bool) -> PaceKind:
+    """The rate limit that applies to a request. `is_always_upkeep` says that its operation has an `upkeep_lane`."""
     if path == "/queue/emit":
         return "emit"
-    return "upkeep" if _is_upkeep(path, request) else "quota"
+    return "upkeep" if is_always_upkeep or _has_upkeep_fields(path, request) else "quota"
 
 
-def _is_upkeep(path: str, request: Request) -> bool:
+def _has_upkeep_fields(path: str, request: Request) -> bool:
     kind = _BY_FIELDS.get(path)
     if kind is None:
-        return path in UPKEEP
+        return False
     fields = request.peek(kind)  # invalid fields are reported once the request is admitted
     return fields is not None and fields.is_upkeep()

@@ -39,6 +39,7 @@ class Deleted(msgspec.Struct):
     name="deleteTopic",
     memory=ENDING,
     needs=(Need("queue:manage", "topic"),),
+    proxy_rule="closed",
     errors=(TopicInUse, TopicUnknown),
     examples=(Example({"topic": "t"}, Deleted(deleted=True, purged=1)),),
 )

@@ -88,6 +88,7 @@ class ImportedPage(msgspec.Struct):
     memory=NEW_WORK,
     path="/queue/import",
     needs=(Need("queue:manage", "topic"), Need("queue:publish", "topic")),
+    proxy_rule="closed",
     errors=(PayloadTooLarge, StoreNearlyFull, SubscriptionUnknown),
     examples=(
         Example(

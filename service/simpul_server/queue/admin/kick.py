@@ -52,6 +52,7 @@ class Kicked(msgspec.Struct):
     name="kickMessages",
     memory=BEGUN,
     needs=(Need("queue:manage", "topic"),),
+    proxy_rule="closed",
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "max": 10}, Kicked(kicked=1, left=0)),),
 )

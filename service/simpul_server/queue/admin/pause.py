@@ -36,6 +36,7 @@ class PauseRequest(msgspec.Struct, forbid_unknown_fields=True):
     name="pauseTopic",
     memory=ADMINISTRATION,
     needs=(Need("queue:manage", "topic"),),
+    proxy_rule="closed",
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "consume": True}, Configured("t", TopicSettings(paused_out=True))),),
 )

@@ -62,6 +62,7 @@ class Purged(msgspec.Struct):
     name="purgeMessages",
     memory=ENDING,
     needs=(Need("queue:manage", "topic"),),
+    proxy_rule="closed",
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "state": "dead"}, Purged(purged=1, more=False)),),
 )

@@ -43,6 +43,7 @@ class Buried(msgspec.Struct):
     name="buryMessage",
     memory=ENDING,
     needs=(Need("queue:consume", "topic"),),
+    upkeep_lane="deliveries",
     errors=DELIVERY_ERRORS,
     refusal={"buried": False},
     examples=(

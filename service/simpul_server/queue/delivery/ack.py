@@ -120,6 +120,7 @@ class BatchAcked(msgspec.Struct):
     name="ackMessages",
     memory=ENDING,
     needs=(Need("queue:consume", "topic"),),
+    upkeep_lane="deliveries",
     errors=(ReceiptExpired, ReceiptSuperseded, AlreadyAcked, PayloadTooLarge, SubscriptionUnknown),
     payload_field="result",
     refusal={"ack": False},

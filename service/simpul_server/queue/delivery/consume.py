@@ -86,6 +86,7 @@ class NoMessage(msgspec.Struct):
     name="consumeMessages",
     memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
+    success_pattern=r'"receipt"|"messages"|"message"\s*:\s*null|^\{\s*\}',
     errors=(ConsumersFull, SubscriptionUnknown),
     examples=(
         Example(

@@ -55,6 +55,7 @@ class Extended(msgspec.Struct, kw_only=True):
     name="extendDelivery",
     memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
+    upkeep_lane="renewals",
     errors=(*DELIVERY_ERRORS, ExtensionTooLong, PayloadTooLarge),
     payload_field="progress",
     refusal={"extended": False},

@@ -75,6 +75,7 @@ class Nacked(msgspec.Struct):
     name="nackMessage",
     memory=ENDING,
     needs=(Need("queue:consume", "topic"),),
+    upkeep_lane="deliveries",
     errors=DELIVERY_ERRORS,
     refusal={"nack": False},
     examples=(Example({"topic": "t", "receipt": "1.1.1763890000123.order-17", "delay_ms": 1000}, Nacked()),),

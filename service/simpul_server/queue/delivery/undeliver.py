@@ -42,6 +42,7 @@ class Undelivered(msgspec.Struct):
     is_idempotent=True,
     memory=ENDING,
     needs=(Need("queue:consume", "topic"),),
+    upkeep_lane="deliveries",
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "receipts": ["1.1.1763890000123.order-17"]}, Undelivered(1)),),
 )

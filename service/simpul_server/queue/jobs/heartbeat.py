@@ -120,6 +120,8 @@ class About(msgspec.Struct, array_like=True):
     name="sendHeartbeat",
     memory=BEGUN,
     needs=(Need("queue:consume", "topics"),),
+    upkeep_lane="deliveries",
+    success_pattern=r'"cancelling"',
     errors=(ConsumersFull, SubscriptionUnknown),
     examples=(Example({"consumer": "web-3:4711", "topics": ["t"], "host": "web-3"}, Heard([])),),
 )

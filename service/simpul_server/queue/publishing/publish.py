@@ -120,6 +120,7 @@ class PublishedBatch(msgspec.Struct, kw_only=True):
     name="publishMessages",
     memory=NEW_WORK,
     needs=(Need("queue:publish", "topic"), Need("queue:consume", "publisher_topic", when="publisher_id")),
+    success_pattern=r'"ids?"',
     errors=(BatchTooLarge, PayloadTooLarge, StoreNearlyFull, TopicFull, TopicPaused, TopicSubscribed),
     payload_field="data",
     examples=(

@@ -57,6 +57,8 @@ class FailStepRequest(msgspec.Struct, forbid_unknown_fields=True):
     is_idempotent=True,
     memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
+    upkeep_lane="deliveries",
+    success_pattern=r'"state"',
     errors=(*DELIVERY_ERRORS, JournalFull),
     examples=(
         Example(

@@ -73,6 +73,8 @@ class StoredStep(Step):
     is_idempotent=True,
     memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
+    upkeep_lane="deliveries",
+    success_pattern=r'"(state|steps)"',
     errors=(*DELIVERY_ERRORS, JournalFull, PayloadTooLarge),
     payload_field="result",
     examples=(

@@ -63,6 +63,8 @@ class RunJournal(Journal):
     is_idempotent=True,
     memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
+    upkeep_lane="deliveries",
+    success_pattern=r'"steps"',
     errors=DELIVERY_ERRORS,
     examples=(Example({"topic": "t", "receipt": "1.1.1763890000123.order-17"}, RunJournal([EXAMPLE], [], [])),),
 )

@@ -87,6 +87,8 @@ class Suspension(msgspec.Struct):
     name="suspendJob",
     memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
+    upkeep_lane="deliveries",
+    success_pattern=r'"suspended"',
     errors=(*DELIVERY_ERRORS, JournalFull),
     examples=(
         Example(

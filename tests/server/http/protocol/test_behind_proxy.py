@@ -37,10 +37,7 @@ CLOSED = (
     "/openapi.json",
     "/health",
 )
-CLOSED_OPERATIONS = (
-    "/lock/force-release",
-    *(f"/queue/{one}" for one in ("delete", "import", "kick", "pause", "purge")),
-)
+CLOSED_OPERATIONS = {operation.path for operation in OPERATIONS if operation.proxy_rule == "closed"}
 
 
 @pytest.fixture(scope="module")
@@ -76,7 +73,7 @@ def test_only_these_paths_of_the_clients_are_closed(proxy: Proxy) -> None:
     used = literals & {endpoint.path for endpoint in (*OPERATIONS, *READS)}
     closed = {path for path in used if not proxy.ask("GET", path).is_of_the_node}
     # The pytest plugin reads /health, and the addresses in /nodes are of no use behind a proxy.
-    assert closed == {*CLOSED_OPERATIONS, "/health", "/nodes"}
+    assert closed == (CLOSED_OPERATIONS & used) | {"/health", "/nodes"}
     for path in closed - {"/nodes"}:
         assert foreign_error(read(path), 404, b"", "", has_reached_node=True).retry == "no", path
 
