@@ -63,6 +63,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     server_flavours.select(items)
     quick_suite.mark_slow_tests(items)
     release_tier.mark_release_tests(items)
+    server_flavours.leave_repeats_to_release(items)
     yield
     if hasattr(config, "workerinput"):  # a worker of xdist
         items.sort(key=lambda item: rank_of(item.path))

@@ -63,6 +63,7 @@ async def run_interrupted(client, operation, name, point):
 
 
 @pytest.mark.parametrize("operation", OPERATIONS.values(), ids=OPERATIONS)
+@pytest.mark.each_value
 async def test_interrupted_operation_leaves_no_lease(client, sp, name, operation):
     for point in itertools.count():
         resource = name() + "."

@@ -189,6 +189,7 @@ async def run_until_silent(kind, proxy, operation, name, point):
 
 @pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
 @pytest.mark.parametrize("operation", OPERATIONS.values(), ids=OPERATIONS)
+@pytest.mark.each_value
 async def test_call_to_a_silent_cluster_ends_and_the_client_recovers(kind, proxy, name, operation, monkeypatch):
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 100_000)  # other addresses would bypass the proxy
     point = 0
@@ -199,6 +200,7 @@ async def test_call_to_a_silent_cluster_ends_and_the_client_recovers(kind, proxy
 
 @pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
 @pytest.mark.parametrize("operation", OPERATIONS.values(), ids=OPERATIONS)
+@pytest.mark.each_value
 async def test_call_succeeds_in_the_parent_and_in_a_child_that_is_forked_during_it(client, name, operation):
     exit_codes = []
 

@@ -51,6 +51,7 @@ proxy.listen(0, "127.0.0.1", async () => {
         ("own agent", {"ca": "other", "NODE_EXTRA_CA_CERTS": "right"}, False),
     ],
 )
+@pytest.mark.first_cases(4)
 def test_client_keeps_its_certificate_authority_under_global_agent(
     request: pytest.FixtureRequest, tmp_path: Path, route: str, authorities: dict[str, str], is_trusted: bool
 ) -> None:

@@ -179,6 +179,7 @@ def assert_script_consumes_five_messages(script, url, backlog, sp):
 
 
 @pytest.mark.parametrize("script", SCRIPTS)
+@pytest.mark.first_cases(3)
 def test_script_that_exits_without_close_keeps_its_acks_and_leaves_the_rest(url, backlog, sp, script):
     assert_script_consumes_five_messages(SCRIPTS[script], url, backlog, sp)
 
@@ -197,6 +198,7 @@ queue.close()
 
 @pytest.mark.parametrize("url", ["simpul"], indirect=True)  # on Redis, kombu has requeued these messages by then
 @pytest.mark.parametrize("script", SCRIPTS_THAT_ACK_AFTER_THE_FLUSH)
+@pytest.mark.first_cases(2)
 def test_channel_still_works_after_the_flush_at_exit(url, backlog, sp, script):
     assert_script_consumes_five_messages(SCRIPTS_THAT_ACK_AFTER_THE_FLUSH[script], url, backlog, sp)
 
@@ -244,6 +246,7 @@ report()
         ("ctypes.PyDLL(None).fork", "connection.close()", 0),
     ],
 )
+@pytest.mark.first_cases(2)
 def test_exit_of_a_forked_child_settles_only_its_own_messages(url, backlog, fork, child, consumed):
     command = [sys.executable, "-c", FORKS.replace("FORK", fork).replace("CHILD", child), url, backlog.queue.name]
     output = subprocess.check_output(command, text=True, timeout=START_MOST_S)

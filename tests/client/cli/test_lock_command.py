@@ -75,6 +75,7 @@ def read_now(pipe):
         ("set -m; ./service & wait", signal.SIGTERM, 143),
     ],
 )
+@pytest.mark.first_cases(2)
 def test_lock_is_held_until_the_service_of_a_stopped_wrapper_has_ended(sp, name, wrapper, number, code):
     lock = name()
     with running("lock", lock, "--", "bash", "-c", wrapper) as process:
@@ -215,6 +216,7 @@ SCRIPTS = {
 
 
 @pytest.mark.parametrize("row", SCRIPTS)
+@pytest.mark.first_cases(4)
 def test_exit_code_above_128_holds_the_lock_only_for_foreground_processes(sp, name, row):
     setup, (shell, script, code), stays_held = SCRIPTS[row]
     lock, in_bash, wrapper = name(), Path("bash/service"), Path("wrapper")
@@ -361,6 +363,7 @@ def test_command_has_the_fencing_token_in_its_environment(name):
         "$LOCK false || $LOCK echo retried",
     ],
 )
+@pytest.mark.first_cases(4)
 def test_shell_line_behaves_as_under_flock(name, line):
     def outcome(lock):
         env = {**os.environ, "LOCK": lock}

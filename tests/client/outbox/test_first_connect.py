@@ -22,6 +22,7 @@ pytestmark = pytest.mark.slow
 @pytest.mark.parametrize("is_async", [False, True], ids=["blocking", "async"])
 @pytest.mark.parametrize(("first", "second"), [("relay", "program"), ("program", "relay")])
 @pytest.mark.parametrize("case", ["new-engine", "disposed-engine", "first-connect-fails"])
+@pytest.mark.each_value
 def test_second_connection_waits_until_the_dialect_is_initialized(
     sp, database, monkeypatch, *, is_async, first, second, case
 ):

@@ -93,6 +93,7 @@ def state_of(sp: Simpul, topic: str, job_id: str) -> str | None:
 
 
 @in_every_setup
+@pytest.mark.each_value
 def test_job_is_published_at_commit_and_its_row_stays_until_it_ends(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
     value = {"z": "\0é😀", "a": 1e100, "n": 2**70}
     with orm.transaction():

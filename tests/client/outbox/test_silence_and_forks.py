@@ -49,6 +49,7 @@ STAGES = {"connect": b"", "initialize": b"version()", "select": b"ORDER BY", "de
         if (kind, stage) != (Django, "initialize")
     ],
 )
+@pytest.mark.each_value
 def test_relay_warns_of_a_silent_connection_and_continues_with_a_new_one(
     sp, name, database, proxy, *, kind, stage, monkeypatch, caplog
 ):
@@ -85,6 +86,7 @@ async def test_query_that_is_only_slow_gets_more_time(monkeypatch):
 @pytest.mark.parametrize("stage", ["connect", "before_cursor_execute"])
 @pytest.mark.parametrize("is_in_memory", [False, True], ids=["file", "memory"])
 @pytest.mark.parametrize("disposes", [False, True], ids=["same-pool", "new-pool"])
+@pytest.mark.each_value
 def test_child_that_is_forked_while_the_relay_uses_the_engine_can_connect(
     sp, tmp_path, monkeypatch, *, stage, is_in_memory, disposes
 ):

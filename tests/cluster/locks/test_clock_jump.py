@@ -66,6 +66,7 @@ def test_lease_keeps_its_holder_and_its_length_through_a_jump(cluster: TimedClus
 @pytest.mark.slow
 @pytest.mark.parametrize("operation", ["renew", "release", "check", "inspect", "upgrade", "downgrade", "repeat"])
 @on_virtual_time
+@pytest.mark.first_cases(2)
 def test_first_request_of_the_holder_after_a_jump_finds_its_hold(cluster: TimedCluster, operation: str) -> None:
     _, one, two = cluster.leader_and_followers()
     taken = {"mode": "shared" if operation == "upgrade" else "exclusive", "request_id": "first", **LEASE}
@@ -334,6 +335,7 @@ def test_stalled_acquire_is_granted_when_the_stall_ends(cluster: TimedCluster, i
     "fault", ["distant", "distant_leader", "back", "slewing", "slewing_and_killed_leader", "sleep"]
 )
 @on_virtual_time
+@pytest.mark.first_cases(2)
 def test_no_request_fails_and_no_generation_begins_without_a_jump(cluster: TimedCluster, fault: str) -> None:
     leader, one, _ = cluster.leader_and_followers()
     before = generation(one)

@@ -34,6 +34,7 @@ def first_answer(cluster: TimedCluster, node: TimedNode) -> str:
 )
 @pytest.mark.slow
 @on_virtual_time
+@pytest.mark.first_cases(3)
 def test_a_response_waits_for_every_in_sync_replica(cluster: TimedCluster, path: str, body: dict) -> None:
     node = cluster.nodes[0]
     _, slow = with_replicas(cluster)

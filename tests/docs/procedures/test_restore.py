@@ -116,6 +116,7 @@ def test_chart_restore_fails_if_redis_is_scaled_up_meanwhile(terminal: Terminal,
 
 
 @pytest.mark.release
+@pytest.mark.release
 def test_chart_restore_works_with_the_image_of_0_12_0_and_stops_nothing_with_that_of_0_11_0(
     terminal: Terminal, volume: Path, tmp_path: Path
 ) -> None:

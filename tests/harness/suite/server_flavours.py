@@ -1,5 +1,7 @@
 """Selects tests by the Redis servers that they name, in a parameter or with the marker `needs_server`."""
 
+from collections import defaultdict
+
 import pytest
 
 from tests.harness.support import FLAVOURS, OWN_FLAVOUR, server_binaries
@@ -11,6 +13,23 @@ def select(items: list[pytest.Item]) -> None:
     for item in items:
         if _flavours_of(item) - {OWN_FLAVOUR}:
             item.add_marker(pytest.mark.slow)
+
+
+def leave_repeats_to_release(items: list[pytest.Item]) -> None:
+    """Of the slow cases that differ only in their server, CI runs the one with the oldest.
+
+    CI covers two further versions anyway: quick tests use the machine's own server, and other slow tests the newest.
+    """
+    repeats = defaultdict(dict)
+    for item in items:
+        if not hasattr(item, "callspec") or not item.get_closest_marker("slow") or item.get_closest_marker("release"):
+            continue
+        if len(flavours := _flavours_of(item)) == 1:
+            (flavour,) = flavours
+            repeats[item.nodeid.replace(flavour, "")][flavour] = item
+    for by_flavour in repeats.values():
+        for flavour in sorted(by_flavour, key=FLAVOURS.index)[1:]:
+            by_flavour[flavour].add_marker(pytest.mark.release)
 
 
 def missing() -> list[str]:

@@ -44,11 +44,28 @@ def test_variants(letter): pass
 """
 
 
-def test_release_tier_gets_further_combinations_and_seeds_but_no_quick_case_of_a_product(tmp_path):
-    (tmp_path / "test_sample.py").write_text(TESTS)
+def run_release_tier(tmp_path, source):
+    (tmp_path / "test_sample.py").write_text(source)
     options = ["-c", ROOT / "pyproject.toml", "--rootdir", tmp_path, "-o", f"pythonpath={ROOT}", "-p", "tests.conftest"]
     command = [sys.executable, "-m", "pytest", *options, "-rp", "--durations=1", "-m", "slow and release", tmp_path]
-    output = subprocess.check_output(command, cwd=tmp_path, text=True)
+    return subprocess.check_output(command, cwd=tmp_path, text=True)
+
+
+@pytest.mark.needs_server("redis-6.2", "valkey-9")
+def test_release_tier_gets_the_repeats_on_newer_servers_but_no_case_that_only_they_have(tmp_path):
+    source = """
+import pytest
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("flavour", "case"), [("valkey-9", "a"), ("redis-6.2", "a"), ("valkey-9", "b")])
+def test_servers(flavour, case): pass
+"""
+    passed = [line for line in run_release_tier(tmp_path, source).splitlines() if line.startswith("PASSED")]
+    assert passed == ["PASSED test_sample.py::test_servers[valkey-9-a]"]
+
+
+def test_release_tier_gets_further_combinations_and_seeds_but_no_quick_case_of_a_product(tmp_path):
+    output = run_release_tier(tmp_path, TESTS)
     assert [line.rpartition("::test_")[2] for line in output.splitlines() if line.startswith("PASSED")] == [
         "first[a-2]",
         "first[b-1]",

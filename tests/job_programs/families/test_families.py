@@ -23,6 +23,7 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[trial.Servers]:
 
 
 @pytest.mark.parametrize("seed", range(1, len(CONDITIONS) + 1))
+@pytest.mark.first_cases(3)
 def test_families_have_their_effects_in_order_and_end(seed: int, shared: trial.Servers, tmp_path: Path) -> None:
     violations, history = trial.run(generate(seed), shared, tmp_path, FamilyTrial)
     print(history.timeline())

@@ -17,6 +17,7 @@ from schemathesis.specs.openapi.checks import (
 
 from simpul_server.catalog import OPERATIONS, READS, SECTIONS
 from simpul_server.http.api_document.openapi import document
+from tests.harness.suite.release_tier import cases
 from tests.harness.support import ROOT, NodeProcess, call
 
 CHECKS = [not_a_server_error, status_code_conformance, content_type_conformance, response_schema_conformance]
@@ -77,8 +78,11 @@ def _paths() -> list[str]:
     ]
 
 
+MAIN_PATHS = ("/lock/acquire", "/lock/release", "/queue/publish", "/queue/ack", "/cache/put", "/cache/get")
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("path", _paths())
+@pytest.mark.parametrize("path", cases(_paths(), in_ci=MAIN_PATHS))
 def test_generated_requests_get_no_5xx_and_no_undocumented_response(
     node: NodeProcess, operations: dict[str, Any], path: str
 ) -> None:

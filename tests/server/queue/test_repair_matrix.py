@@ -445,6 +445,7 @@ CONDITIONS = {
 @pytest.mark.slow
 @pytest.mark.parametrize("name", COMMANDS)
 @pytest.mark.parametrize("condition", CONDITIONS)
+@pytest.mark.each_value
 async def test_repair_is_truthful_under_condition(direct_node: DirectNode, condition: str, name: str) -> None:
     await CONDITIONS[condition](Scene(direct_node), COMMANDS[name])
 

@@ -25,6 +25,7 @@ def run_suite(*command: str, folder: Path, env: dict[str, str]) -> None:
 @pytest.mark.parametrize(
     "library", [*LIBRARIES, pytest.param("postgres.js with PascalCase", marks=pytest.mark.release)]
 )
+@pytest.mark.first_cases(2)
 def test_outbox_works_with_library(library: str, folder: Path, pooled_env: dict[str, str]) -> None:
     run_suite("stores.mjs", library, folder=folder, env=pooled_env)
 

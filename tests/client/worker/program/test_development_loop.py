@@ -97,6 +97,7 @@ def running(command: str, folder: Path, urls: list[str], stderr: int | None = No
         (os.pipe, "--log-level debug", "", True),
     ],
 )
+@pytest.mark.first_cases(3)
 def test_worker_command_logs_jobs_by_default_only_on_a_terminal(
     *,
     sp: Simpul,

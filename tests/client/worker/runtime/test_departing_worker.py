@@ -42,6 +42,7 @@ def relay(node: NodeProcess, path: str, moment: Callable[[], None]) -> Iterator[
 @pytest.mark.slow
 @pytest.mark.parametrize("path", ["/queue/consume", "/queue/ack", "/queue/nack", "/queue/extend", "/queue/undeliver"])
 @pytest.mark.parametrize("response", ["in time", "late", "lost"])
+@pytest.mark.each_value
 def test_worker_can_stop_at_any_moment_without_losing_or_repeating_messages(
     nodes: list[NodeProcess], sp: Simpul, name: Name, monkeypatch: pytest.MonkeyPatch, *, path: str, response: str
 ) -> None:

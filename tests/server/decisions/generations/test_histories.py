@@ -10,6 +10,7 @@ from tests.server.decisions.generations.histories import History
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(40))
+@pytest.mark.first_cases(10)
 async def test_all_partitions_are_open_with_rising_tokens_after_a_generated_history(servers, seed):
     history = History(servers[DEFAULT_FLAVOUR].port, seed)
     with closing(history.redis) as redis:

@@ -90,6 +90,7 @@ async def test_a_primary_that_is_away_delays_only_its_own_partitions(leader: Res
 @pytest.mark.parametrize("is_done", [False, True], ids=["refused", "answer lost"])
 @pytest.mark.parametrize("script", [RESTORE_HOLD, SHORTEN_QUARANTINE, INSTALL])
 @pytest.mark.slow
+@pytest.mark.each_value
 async def test_a_restoration_that_was_interrupted_is_finished_in_the_same_generation(
     leader: Restoring, script: str, *, is_done: bool, is_new_leader: bool
 ) -> None:

@@ -88,6 +88,7 @@ class Workload:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(8))
+@pytest.mark.first_cases(3)
 async def test_each_cleanup_runs_once_and_in_order_exactly_if_its_job_has_failed(
     direct_node: DirectNode, seed: int
 ) -> None:

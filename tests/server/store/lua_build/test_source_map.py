@@ -26,6 +26,7 @@ def lines_of(file: str) -> list[str]:
 
 
 @pytest.mark.slow
+@pytest.mark.release
 def test_every_redis_call_of_every_script_maps_to_a_line_with_that_call() -> None:
     for script in bundle.shipped().scripts.values():
         for number, line in enumerate(script.source.split("\n"), 1):

@@ -75,7 +75,9 @@ def stated_losses(step: Transition) -> set[str]:
     return {loss for loss, applies in LOSSES.items() if applies(step)}
 
 
-LENGTHS = pytest.mark.parametrize("events", [2, pytest.param(4, marks=pytest.mark.slow)])
+LENGTHS = pytest.mark.parametrize(
+    "events", [2, pytest.param(3, marks=pytest.mark.slow), pytest.param(4, marks=pytest.mark.release)]
+)
 
 
 @LENGTHS
