@@ -1,4 +1,4 @@
--- How a child is stopped when the run of its parent has ended or was replaced (see queue/lib/jobs/wind_down).
+-- Stops one child job during a wind-down, after its parent has ended or was restarted or rerun (see queue/lib/jobs/wind_down).
 local Ending = require("queue.lib.delivery.ending")
 local Redrive = require("queue.lib.jobs.redrive")
 local WindDown = require("queue.lib.jobs.wind_down")
@@ -15,7 +15,11 @@ local function mark_child_stopped(queue, id, job, undoes, is_superseded)
   JobRecord.mark_stopped(queue.messages, id, job, undoes, is_superseded)
 end
 
--- Cancels an unfinished child. One that has ended passes `undoes` and `supersedes` on to its own children, once.
+-- Cancels the child if it is unfinished. `undoes` means that the parent's work is being undone, and `supersedes` that the parent
+-- starts again from the beginning.
+--
+-- A child that has already ended is marked with these flags, so that no redrive runs it. It then passes them on to its own
+-- children through a wind-down. The marks in its job record ensure that this happens only once.
 function ChildStop.stop(queue, id, undoes, supersedes)
   local state, job = Children.state_of_child(queue, id)
   if state == "unfinished" then
@@ -24,7 +28,8 @@ function ChildStop.stop(queue, id, undoes, supersedes)
       Ending.cancel(queue, id, job)
     end
   elseif undoes and state == "vanished" then
-    -- Its record is gone, but its wind-down may remain. That begins again, with no new groups, if it lacks one of the marks.
+    -- The child's record is gone, but its wind-down may remain. If that lacks one of the flags, it restarts with the same
+    -- children.
     local wind_down = WindDown.read(queue, id)
     if wind_down and (not wind_down.undoes or supersedes and not wind_down.supersedes) then
       WindDown.begin(queue, id, {}, true, supersedes)

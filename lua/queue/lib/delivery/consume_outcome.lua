@@ -1,17 +1,20 @@
--- The kept outcome of a request that got deliveries, as queue.undeliver reads and changes it. Parsed, it has these fields:
---   reply          the code; for queue.ack_consume a list with the codes of its acks; then the id and delivery of each message
+-- Reads and changes the outcome that a consume request has stored for its retries (see lib/idempotency).
+--
+-- queue.undeliver uses this when a response did not reach its consumer. A retry may have received the same deliveries, so the
+-- messages are requeued only once every response is known to be lost. A parsed outcome has these fields:
+--   reply          the reply code, then a list of ack codes (only for queue.ack_consume), then each message's id and delivery
 --   deliveries_at  the position of the first id in `reply`
---   repeats        how many retries got the same deliveries, less the responses that are known to be lost
---   callers_gone   the callers whose responses were lost, with a space before each
---   stored         the list in Redis (see lib/idempotency)
+--   repeats        the number of retries that got the same deliveries, minus the responses that are known to be lost
+--   callers_gone   the callers whose responses were lost, each preceded by a space
+--   stored         the whole list as Redis stores it
 local Idempotency = require("lib.idempotency")
 
 local ConsumeOutcome = {}
 
--- Only the last callers are remembered. A call is sent again within seconds.
+-- Limits `callers_gone` to the most recent callers. That is enough, because a call is retried within seconds.
 local callers_bytes_max = 1000
 
--- The outcome of the request with this fingerprint; nil if there is none.
+-- Returns the parsed outcome of the request with this fingerprint, or nil if there is none.
 function ConsumeOutcome.read(key, fingerprint)
   local packed = redis.call("GET", key)
   local stored = packed and cmsgpack.unpack(packed)
@@ -47,7 +50,7 @@ function ConsumeOutcome.count_lost_response(key, outcome, caller)
   redis.call("SET", key, cmsgpack.pack(stored), "KEEPTTL")
 end
 
--- Removes the deliveries, so that a later retry consumes again. The codes of acks stay.
+-- Removes the deliveries from the outcome, so that a later retry consumes anew. The results of the request's acks are kept.
 function ConsumeOutcome.remove_deliveries(key, outcome)
   local rest = { unpack(outcome.reply, 1, outcome.deliveries_at - 1) }
   local has_ack_codes = #rest > 1

@@ -1,4 +1,4 @@
--- Counts the messages of a queue in each state. Takes a queue as a table with the keys that it reads.
+-- Counts a queue's messages in each state, for listings and metrics. Here, the table `queue` needs only the Redis keys.
 local Message = require("queue.lib.storage.message")
 local Queue = require("queue.lib.storage.queue")
 local Record = require("queue.lib.storage.record")
@@ -6,18 +6,19 @@ local Scores = require("queue.lib.storage.scores")
 
 local Count = {}
 
--- The positions in a list of counts, which is a part of replies. Timed-out deliveries and messages whose delay is over are ready.
+-- The positions in the list of counts that replies contain. A message whose delay or visibility timeout is over counts as ready,
+-- even if no script has moved it yet.
 Count.ready_at, Count.delayed_at, Count.inflight_at = 1, 2, 3
 Count.oldest_age_at = 4 -- the age in ms of the next message in the list of ready ones
 Count.dead_at = 5
 Count.waiting_at = 6 -- messages that wait for their ordering key
 Count.consumers_at = 7 -- consumers that wait
 
--- Takes the place of an age or a duration that there is no message for, or that is not known.
+-- The value of an age or a duration that is not known, or for which there is no message.
 Count.unknown = -1
 
--- The id of the next message in the list of ready ones. Returns nothing if there is none, or if it stands behind more than 100
--- removed messages.
+-- Returns the id of the next message in the list `ready`, skipping removed messages. It examines only the first 100 ids, and
+-- returns nil or false if it finds none.
 local function first_in_list(queue)
   if redis.call("EXISTS", queue.removed) == 0 then
     return redis.call("LINDEX", queue.ready, 0)
@@ -30,9 +31,10 @@ local function first_in_list(queue)
   end
 end
 
--- How long the longest of the running deliveries has lasted, in ms, or Count.unknown. Also returns how many it examined:
--- the 20 whose visibility timeout ends next. If there are more, a delivery that is extended again and again is among those 20
--- before each extension.
+-- Returns the duration in ms of the longest running delivery, or Count.unknown, and the number of deliveries examined.
+--
+-- It examines only the 20 deliveries whose visibility timeouts end next. A long delivery must be extended repeatedly, and so
+-- appears among these before each extension.
 function Count.longest_delivery(queue, now_ms)
   local running = redis.call("ZRANGEBYSCORE", queue.inflight, "(" .. now_ms, "+inf", "LIMIT", 0, 20)
   if not running[1] then
@@ -41,7 +43,7 @@ function Count.longest_delivery(queue, now_ms)
   for at, id in ipairs(running) do
     running[at] = Record.delivery_field .. id
   end
-  -- Times have equally many digits, so they are compared as texts, which is cheaper.
+  -- All times have the same number of digits, so they can be compared as strings, which is cheaper.
   local first
   for _, delivered in ipairs(redis.call("HMGET", queue.messages, unpack(running))) do
     local since = delivered and Record.delivered_ms(delivered)
@@ -56,15 +58,15 @@ function Count.finished(expiring)
   return redis.call("ZCOUNT", expiring, Scores.finished_band, Scores.cancelling_band - 1)
 end
 
--- Returns the list of counts, how many bytes it had to read, and ready_after_ms: the part of the next message's age before it
--- became ready.
+-- Returns the list of counts, the number of bytes read, and ready_after_ms. The last is how long after its publication the next
+-- message became ready.
 function Count.messages(queue, now_ms)
   local head
   local counts = { redis.call("LLEN", queue.ready), 0, 0, Count.unknown, 0, 0, 0 }
   local of_others = redis.call(
     "EXISTS", queue.delayed, queue.inflight, queue.urgent, queue.ordering_queue, queue.removed, queue.waiting_consumers, queue.dead
   )
-  -- Most queues are only a list.
+  -- Most queues have only the list `ready`, so one EXISTS saves all the other commands.
   if of_others == 0 then
     head = counts[Count.ready_at] > 0 and redis.call("LINDEX", queue.ready, 0)
   else
@@ -89,8 +91,8 @@ function Count.messages(queue, now_ms)
   return counts, #record, Record.ready_since_ms(record, reserve) - Record.published_ms(record)
 end
 
--- Whether a publish would be refused because the topic has as many messages as its settings allow. `counts` as returned by
--- Count.messages. Only ready messages are dropped to make room.
+-- Returns whether max_length would make the queue refuse a publish. `counts` comes from Count.messages. Even a queue with
+-- overflow = drop_oldest can be full, because only ready messages are dropped.
 function Count.is_full(config, counts)
   local length = counts[Count.ready_at] + counts[Count.delayed_at] + counts[Count.inflight_at] + counts[Count.waiting_at]
   local can_drop = config.overflow == "drop_oldest" and counts[Count.ready_at] > 0

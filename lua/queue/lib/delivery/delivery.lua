@@ -1,4 +1,6 @@
--- Deliveries: acknowledges them, and writes them into replies. Which receipts are valid: queue/lib/delivery/receipt.
+-- Acknowledges deliveries, and adds deliveries to replies. queue/lib/delivery/receipt decides which receipts are valid.
+--
+-- Below, `delivery` is the name of a delivery, `attempt.time`, and `delivered` is its record (see queue/lib/storage/record).
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
 local Limits = require("limits")
@@ -12,14 +14,14 @@ local Record = require("queue.lib.storage.record")
 
 local Delivery = {}
 
--- A list of receipts has three values for each message. Its delivery and generation follow its id at these offsets.
+-- A list of receipts is flat, with three values for each message: its id, delivery and generation. Offsets count from the id.
 Delivery.stride = 3
 local delivery_offset, generation_offset = 1, 2
 
--- A command may have a thousand arguments, and a message has three fields to delete.
+-- The most acks that share a command. A command gets at most 1000 arguments, and each message has three fields to delete.
 local acks_per_command = 250
 
--- Delivery.acknowledge for any number of messages. One command for many messages is cheaper than one for each.
+-- The general path of Delivery.acknowledge. It works in chunks, because one command for many messages is cheaper than one each.
 local function acknowledge_many(queue, receipts, first, current_generation, codes, end_acked, deletes_records)
   if end_acked then -- rare
     Memory.ignore_maxmemory(queue.messages)
@@ -34,21 +36,21 @@ local function acknowledge_many(queue, receipts, first, current_generation, code
   for checked = 0, count - 1, acks_per_command do
     local chunk_at = first + Delivery.stride * checked
     local ids, delivery_fields = {}, {}
-    for place = 1, math.min(acks_per_command, count - checked) do
-      local id = receipts[chunk_at + Delivery.stride * (place - 1)]
-      ids[place] = id
-      delivery_fields[place] = Record.delivery_field .. id
+    for position = 1, math.min(acks_per_command, count - checked) do
+      local id = receipts[chunk_at + Delivery.stride * (position - 1)]
+      ids[position] = id
+      delivery_fields[position] = Record.delivery_field .. id
     end
     local deliveries = redis.call("HMGET", queue.messages, unpack(delivery_fields))
     local timeouts = redis.call("ZMSCORE", queue.inflight, unpack(ids))
     local acked, fields = {}, {}
-    for place = 1, #ids do
-      local id = ids[place]
+    for position = 1, #ids do
+      local id = ids[position]
       local code = ALREADY_ACKED
       if not is_acked[id] then
-        local at = chunk_at + Delivery.stride * (place - 1)
+        local at = chunk_at + Delivery.stride * (position - 1)
         local delivery, generation = receipts[at + delivery_offset], receipts[at + generation_offset]
-        code = Receipt.check(queue, id, deliveries[place], timeouts[place], delivery, generation, current_generation)
+        code = Receipt.check(queue, id, deliveries[position], timeouts[position], delivery, generation, current_generation)
       end
       codes[#codes + 1] = code
       if code == OK then
@@ -56,10 +58,10 @@ local function acknowledge_many(queue, receipts, first, current_generation, code
         acked[#acked + 1] = id
         local to = #fields
         fields[to + 1] = id
-        fields[to + 2] = delivery_fields[place]
+        fields[to + 2] = delivery_fields[position]
         fields[to + 3] = Record.reserve_field .. id
         if end_acked then
-          has_budget = end_acked(id, deliveries[place], checked + place)
+          has_budget = end_acked(id, deliveries[position], checked + position)
         end
         if not has_budget then
           break
@@ -80,11 +82,12 @@ local function acknowledge_many(queue, receipts, first, current_generation, code
   return acked_count
 end
 
--- Removes the messages in the list `receipts` whose delivery is current. The list has id, delivery and generation of each,
--- starting at `first`. Adds a code for each message to `codes`, and returns the number of acknowledged messages.
+-- Acknowledges each message that has a valid receipt in `receipts`, starting at position `first`. Appends a reply code for each
+-- message to `codes`, and returns the number of acknowledged messages.
 --
--- A queue with settings needs `end_acked` from Delivery.ack_ender. Then only the first messages may get a code: the call stops at
--- the read budget, and in a queue with jobs after jobs_at_once_max. Records of jobs are left to `end_acked`, which may keep them.
+-- A queue with settings needs the callback `end_acked` from Delivery.ack_ender. The call may then stop early, and the remaining
+-- messages get no code. It stops when the read budget is spent, or after jobs_at_once_max messages in a queue with jobs. In such
+-- a queue `end_acked` deletes the records, because a finished job may have to be kept.
 function Delivery.acknowledge(queue, receipts, first, current_generation, codes, end_acked)
   local deletes_records = not (end_acked and queue.config.has_jobs)
   if #receipts ~= first + generation_offset then -- rare
@@ -111,8 +114,9 @@ function Delivery.acknowledge(queue, receipts, first, current_generation, codes,
   return 1
 end
 
--- Returns a function for `acknowledge` that ends one message, given the record of its delivery and its number in the call. That
--- function returns whether there is budget for another. `packed_results` has a result for each message of the call, or is empty.
+-- Returns the callback with which Delivery.acknowledge ends one message. The callback takes the message's id, its delivery record
+-- and its number in the call, and returns whether the read budget allows another message. `packed_results` is a MessagePack list
+-- with each message's result, or an empty string.
 function Delivery.ack_ender(queue, packed_results)
   local results = packed_results ~= "" and cmsgpack.unpack(packed_results)
   return function(id, delivered, number)
@@ -122,13 +126,14 @@ function Delivery.ack_ender(queue, packed_results)
   end
 end
 
--- Call this after acknowledgements in a queue with settings. Wakes the consumers that these deliveries blocked.
+-- Wakes the consumers that the acknowledged deliveries were blocking. Call this after acks in a queue with settings.
 function Delivery.after_acks(queue)
   Subscription.record_use(queue)
   WaitingConsumers.wake(queue)
 end
 
--- Adds a delivery to a reply. The attempt is negative if the message should be handled alone.
+-- Appends a delivery to a reply. A negative attempt asks the consumer to handle no other message at the same time (see
+-- queue/lib/delivery/poison_messages).
 function Delivery.describe(reply, id, delivery, attempt, record, generation, handle_alone)
   local to = #reply
   reply[to + 1] = id
@@ -137,13 +142,15 @@ function Delivery.describe(reply, id, delivery, attempt, record, generation, han
   reply[to + 4] = record
 end
 
--- Adds the deliveries of a first outcome, starting at `from`, to the reply to a retry of the request. The stored outcome has
--- no copies of the payloads. Deliveries that were acknowledged, have timed out or were redelivered since are left out, because
--- their receipts are no longer valid.
+-- Builds the reply to a retried consume request, with the deliveries that the first call made. `first_outcome` lists them from
+-- position `from` on, and `outcome` is the Redis key that stores it.
+--
+-- The outcome has no payloads, so the messages are read again. A delivery that has since been acknowledged, timed out or been
+-- superseded is left out, because its receipt is no longer valid.
 function Delivery.deliver_again(queue, first_outcome, from, outcome, reply)
   for at = from, #first_outcome, 2 do
     local id, delivery = first_outcome[at], first_outcome[at + 1]
-    -- A loss of data also loses the outcome, so only the attempt and its time are checked.
+    -- The generation needs no check: if Redis had lost this delivery, it would have lost the outcome too.
     local code, delivered = Receipt.look_up(queue, id, delivery, "", "")
     if code == OK then
       local record = redis.call("HGET", queue.messages, id)
@@ -152,8 +159,7 @@ function Delivery.deliver_again(queue, first_outcome, from, outcome, reply)
       Delivery.describe(reply, id, delivery, attempt, record, generation, PoisonMessages.has_vanished(delivered))
     end
   end
-  -- Counts how often the deliveries were sent again, because queue.undeliver requeues only deliveries that no caller
-  -- received.
+  -- The outcome counts these retries, because queue.undeliver may requeue a message only if no caller has received it.
   local kept = cmsgpack.unpack(redis.call("GET", outcome))
   kept[Idempotency.repeats_at] = (kept[Idempotency.repeats_at] or 0) + 1
   Memory.ignore_maxmemory(queue.messages)

@@ -1,16 +1,19 @@
--- Scripts that serve several requests in one call, each with its own response and request id.
+-- Helpers for queue.publish_each, queue.consume_each and queue.ack_each, with which a node combines concurrent requests in one
+-- call. Each request keeps its own request id and gets its own response.
 --
--- They serve the first n requests, perhaps none, and reply with one item for each. Nothing was done for the others: their node
--- sends each of them to the script for one request, which handles retries and reports why a request is refused.
+-- Such a script serves the first n requests, possibly none, and replies with one item for each. It does nothing for the rest. The
+-- node sends each of those to the script for a single request, which handles retries and reports why a request is refused.
 local Idempotency = require("lib.idempotency")
 local Queue = require("queue.lib.storage.queue")
 
 local EachRequest = {}
 
--- Opens the queue. Returns a reply if no request can be served. Otherwise returns nothing and, by number of the request, where
--- its outcome is kept. `fingerprints` has `number:fingerprint` of each request with a request id, and their keys begin at `at`.
+-- Opens the queue, and checks that no request is a retry. Returns the script's reply if no request can be served. Otherwise
+-- returns nil and a table that maps a request's number to the Redis key and fingerprint of its outcome (see lib/idempotency).
+--
+-- `fingerprints` has `number:fingerprint` for each request with a request id. Their Redis keys begin at position `at` of `keys`.
 function EachRequest.open(fence_key, fence, queue, fingerprints, keys, at)
-  -- Only a subscription uses the key `shared`, and only its name has the separator. For a topic, that key is a placeholder.
+  -- The Redis key `shared` is always sent, but only a subscription uses it. The separator in `ready` identifies a subscription.
   queue.shared = string.find(queue.ready, Queue.subscription_separator, 1, true) and queue.shared
   local _, refusal = Queue.open(fence_key, fence, queue)
   if refusal then
@@ -19,7 +22,7 @@ function EachRequest.open(fence_key, fence, queue, fingerprints, keys, at)
   local outcomes, is_seen = {}, {}
   for number, fingerprint in string.gmatch(fingerprints, "(%d+):(%S+)") do
     local key = keys[at]
-    -- A retry of a request in this call, or of one that was served earlier.
+    -- This request is a retry, either of another request in this call or of an earlier one. The call then serves no request.
     if is_seen[key] or redis.call("EXISTS", key) == 1 then
       return { OK }
     end
@@ -30,7 +33,8 @@ function EachRequest.open(fence_key, fence, queue, fingerprints, keys, at)
   return nil, outcomes
 end
 
--- Keeps the outcome of one request, in the form of the script for one request. `outcome` is nil without a request id.
+-- Stores one request's outcome in the form that the script for a single request uses, because that script handles its retries.
+-- `outcome` comes from EachRequest.open, and is nil if the request has no request id.
 function EachRequest.keep_own_outcome(outcome, keep_ms, ...)
   if outcome then
     Idempotency.keep_outcome(outcome.key, outcome.fingerprint, keep_ms, { OK, ... })

@@ -1,10 +1,10 @@
--- Which receipts are valid: that of a message's latest delivery, until the visibility timeout of that delivery ends. A stale
--- receipt cannot acknowledge, extend or nack a message. `Receipt.check` is the only place with this rule.
+-- Builds and checks receipts. A receipt identifies one delivery, and a consumer presents it to ack, nack or extend that delivery.
+-- Only the receipt of a message's latest delivery is valid, and only until its visibility timeout ends. Receipt.check is the only
+-- implementation of this rule.
 --
--- A receipt is generation.attempt.time.id. It names the attempt, its time and the generation. After a loss of data, attempts
--- may be counted from the start again, and the clock may be that of another machine. The generation then distinguishes a new
--- delivery from one that Redis lost. `delivery` is attempt.time. Delivery and generation are empty when the caller names only the
--- message.
+-- A receipt has the form `generation.attempt.time.id`, and the part `attempt.time` is called `delivery`. The generation increases
+-- whenever Redis may have lost data. After such a loss, attempt numbers can repeat and the clock may be another machine's, so
+-- only the generation distinguishes a new delivery from a lost one.
 -- Replies:
 --   RECEIPT_EXPIRED: the visibility timeout passed, or the delivery was nacked
 --   RECEIPT_SUPERSEDED: the message was delivered again since, or Redis lost data
@@ -22,23 +22,24 @@ function Receipt.build(generation, delivery, id)
   return generation .. "." .. delivery .. "." .. id
 end
 
--- Checks a receipt. Returns OK if it names the message's latest delivery and the visibility timeout of that delivery has not
--- passed, else the code of the refusal. `delivery` and `generation` are those of the receipt. `latest` is the record of the
--- latest delivery in Redis, and `visible_at` the end of its visibility timeout; both are false if there is none.
+-- Returns OK if a receipt is valid, and otherwise the code of the refusal.
+--   latest                the stored record of the message's latest delivery, or false if there is none
+--   visible_at            when that delivery's visibility timeout ends, or false if the message is not in flight
+--   delivery, generation  the parts of the receipt. Both are empty if the caller names the message only by its id
 function Receipt.check(queue, id, latest, visible_at, delivery, generation, current_generation)
   if not visible_at and redis.call("HEXISTS", queue.messages, Record.result_field .. id) == 1 then
     return ALREADY_ACKED
   end
   if delivery ~= "" and visible_at and not latest then
-    -- Redis lost the record of the latest delivery, which may be another one.
+    -- Redis has lost the delivery record, so the delivery in flight may be a different one.
     return RECEIPT_SUPERSEDED
   end
   if delivery ~= "" and latest then
-    -- A receipt of the current generation is later than every loss of data, so attempt and time are enough to check it.
+    -- A receipt of the current generation was issued after the last loss of data, so its attempt and time identify it.
     local is_latest, has_its_time = Record.is_delivery(latest, delivery, generation ~= current_generation and generation)
     if not is_latest then
-      -- A nack that does not count lowers the attempt and keeps the time. So the same time means that the message was
-      -- nacked and has not been delivered again.
+      -- A nack that does not count as an attempt lowers the stored attempt and keeps the time. So a matching time means that the
+      -- message was nacked and has not been delivered again.
       return has_its_time and RECEIPT_EXPIRED or RECEIPT_SUPERSEDED
     end
   end
@@ -48,8 +49,8 @@ function Receipt.check(queue, id, latest, visible_at, delivery, generation, curr
   return (latest or redis.call("HEXISTS", queue.messages, id) == 1) and RECEIPT_EXPIRED or ALREADY_ACKED
 end
 
--- Checks the receipt of one message. Also returns the record of the latest delivery in Redis, and the end of its visibility
--- timeout.
+-- Reads a message's latest delivery and checks a receipt against it. `current` is the current generation. Returns the code from
+-- Receipt.check, the delivery record, and the end of the visibility timeout.
 function Receipt.look_up(queue, id, delivery, generation, current)
   local delivered = redis.call("HGET", queue.messages, Record.delivery_field .. id)
   local visible_at = redis.call("ZSCORE", queue.inflight, id)

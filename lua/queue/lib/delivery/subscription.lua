@@ -1,18 +1,19 @@
--- How subscriptions end. One with `idle_ms` in its settings is temporary: the owner of the partition removes it when nobody has
--- used it for so long.
+-- Tracks the use of subscriptions, and detaches them from their topics. A subscription with the setting `idle_ms` is temporary:
+-- the partition owner removes it when no consumer has used it for that long.
 local Limits = require("limits")
 local Due = require("queue.lib.storage.due")
 
 local Subscription = {}
 
--- Call this when a consumer asks for messages or ends a delivery.
+-- Restarts the idle time of a temporary subscription. Call this when a consumer asks for messages or ends a delivery.
 function Subscription.record_use(queue)
   if queue.config.idle_ms then
     redis.call("HSET", queue.flow, "used_ms", queue.now_ms)
   end
 end
 
--- Whether the owner should call queue.expire_subscription now, and when it should check again; math.huge for a queue that stays.
+-- Returns whether the partition owner should call queue.expire_subscription now, and when it should check again. That time is
+-- math.huge unless the queue is a temporary subscription.
 function Subscription.idle_state(queue)
   local config, now_ms = queue.config, queue.now_ms
   if not config.idle_ms then
@@ -25,8 +26,9 @@ function Subscription.idle_state(queue)
   return true, now_ms + math.min(config.idle_ms, 1000)
 end
 
--- Nothing is published to the subscription from now on. It keeps its settings, `own`, until queue.purge has emptied it.
--- `topic`: the keys `settings`, `ready` and `due` of its topic.
+-- Detaches a subscription from its topic, so that it receives no more messages. It keeps its settings until queue.purge has
+-- emptied it. `settings` is the Redis key of those settings, and `own` is their decoded value. `topic` has the topic's Redis keys
+-- `settings`, `ready` and `due`.
 function Subscription.leave_topic(topic, name, settings, own, now_ms)
   own.is_leaving = true
   redis.call("SET", settings, cmsgpack.pack(own))
@@ -40,7 +42,7 @@ function Subscription.leave_topic(topic, name, settings, own, now_ms)
   end
   config.subscriptions = #names > 0 and names or nil
   redis.call("SET", topic.settings, cmsgpack.pack(config))
-  -- The owner of the partition deletes the topic if nothing of it is left.
+  -- The partition owner deletes the topic if it is now empty.
   Due.wake_owner_by(topic, now_ms)
 end
 

@@ -1,7 +1,8 @@
--- Delivers ready messages: `Take.plainly` those of a queue without settings, `Take.messages` those of any queue.
+-- Delivers ready messages to a consumer: it pops their ids, writes their delivery records and adds them to `inflight`.
 --
--- `request` is the result of Take.new_request. Both functions add the deliveries to `reply`. If an outcome is kept for retries,
--- they add the id and delivery of each message to `outcome`. Both return the number of deliveries.
+-- Take.messages works for any queue, and Take.plainly is a fast path for a plain one (see queue/lib/storage/queue). Both take a
+-- `request` from Take.new_request, append the deliveries to `reply`, and return their number. If the caller passes the list
+-- `outcome`, which it stores for retries, they append each message's id and delivery to that too.
 local Clock = require("lib.clock")
 local Memory = require("lib.memory")
 local Limits = require("limits")
@@ -21,35 +22,37 @@ local Scores = require("queue.lib.storage.scores")
 
 local Take = {}
 
--- Records are read in groups, so that little is read beyond the budget; from `large_record_bytes` on, one by one.
+-- Records are read in small groups, so that a call overshoots its read budget only a little. Large records are read one by one.
 local read_group_max, large_record_bytes = 25, 16384
--- So few fields are read together whatever their size.
+-- Up to this many fields are read with one command, without checking their size first.
 local small_group_fields = 10
 local command_arguments_max = 1000
--- A call passes over this many ids at most. Holding a message back takes as long as skipping `hold_back_skips` ids.
+-- The limit on the ids that one call skips. A message that key_rate holds back takes longer, and counts as `hold_back_skips` ids.
 local skipped_ids_max, hold_back_skips = 1000, 4
 
--- `overrides`: visibility_ms applies even if the queue has its own visibility timeout.
+-- Returns the table that describes a consume. If `overrides` is "1", `visibility_ms` overrides the queue's own visibility
+-- timeout.
 function Take.new_request(max, visibility_ms, overrides, consumer, generation)
   local now_ms, us = Clock.now_digits()
   return {
     max = max,
     now_ms = now_ms,
     us = us,
-    ends_at = now_ms + visibility_ms, -- of the visibility
+    -- The end of the visibility timeout.
+    ends_at = now_ms + visibility_ms,
     overrides = overrides == "1",
     consumer = consumer,
     generation = generation,
   }
 end
 
--- The outcome that is kept for retries of a request that got one message.
+-- Returns the outcome to store for retries of a request that got exactly one message.
 function Take.outcome_of_one(id, delivery)
   return { OK, id, delivery }
 end
 
--- The values of `fields`, which are the id and the delivery field of each message. One command for all is cheapest for small
--- messages. If the first is large, each is read when it is asked for, because few of them fit into a reply.
+-- Returns the values of `fields`, which name the record and the delivery record of each message. One HMGET is cheapest for small
+-- messages. If the first record is large, few will fit into the reply, so the returned table reads each value lazily.
 local function read_messages(messages, fields)
   local first = #fields > small_group_fields and redis.call("HGET", messages, fields[1])
   if not first or #first < large_record_bytes then
@@ -62,14 +65,15 @@ local function read_messages(messages, fields)
   })
 end
 
--- Delivers from a queue that is only a list, while nothing is due in it. Creating all functions that Take.messages needs would cost
--- more than this. `queue` has only messages, ready and inflight.
+-- Delivers from a plain queue that has no due work. `queue` needs only the Redis keys `messages`, `ready` and `inflight`. This
+-- path exists because a script creates its functions anew in every call, and creating those for Take.messages costs more than
+-- this whole function.
 function Take.plainly(queue, request, reply, outcome)
   local to_take = math.min(request.max, Limits.consume_batch_max)
   local bytes, taken = 0, 0
   local deliveries, timeouts = {}, {} -- the arguments of HSET and of ZADD
   local generation, ends_at = request.generation, request.ends_at
-  -- All first deliveries of a call have the same record.
+  -- All messages that this call delivers for the first time get identical delivery records, so that record is built once.
   local first_delivery_record, first_delivery = Record.begin_delivery(nil, request.now_ms, request.us, request.consumer, generation)
   local first_receipt_prefix = Receipt.build(generation, first_delivery, "")
   while to_take > 0 and bytes <= Limits.script_read_bytes_max do
@@ -90,7 +94,8 @@ function Take.plainly(queue, request, reply, outcome)
         end
         break
       end
-      local delivery_at = 2 * at -- in `fields` and `found`; the record comes before it
+      -- The position of the delivery record in `fields` and `found`. The message record comes just before it.
+      local delivery_at = 2 * at
       local record = found[delivery_at - 1]
       -- An id without a record is left over from a partial loss of data: there is nothing to deliver.
       if record then
@@ -106,7 +111,7 @@ function Take.plainly(queue, request, reply, outcome)
         end
         deliveries[#deliveries + 1] = fields[delivery_at]
         deliveries[#deliveries + 1] = delivery_record
-        -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
+        -- Fractions of a millisecond preserve the order of these messages if they time out together.
         timeouts[#timeouts + 1] = ends_at + taken / Scores.timeout_positions_per_ms
         timeouts[#timeouts + 1] = id
         -- This inlines Delivery.describe.
@@ -132,7 +137,8 @@ function Take.plainly(queue, request, reply, outcome)
   return taken
 end
 
--- How many messages may be taken. Messages that are kept for woken consumers are not given to others.
+-- Returns how many messages this consumer may take. Messages that are reserved for other, woken consumers are not available (see
+-- queue/lib/delivery/waiting_consumers).
 local function share_of(queue, consumer_id, max)
   local wanted = math.min(max, Limits.consume_batch_max)
   if not queue.packed_settings then
@@ -147,7 +153,8 @@ local function share_of(queue, consumer_id, max)
   return math.min(wanted, free)
 end
 
--- Removes the next ready ids. Returns them, their scores if they have any, and how many ids of removed messages were skipped.
+-- Pops up to `count` ready ids, highest priority first. Returns the ids, the scores of those that came from `urgent`, and the
+-- number of ids that it skipped because their messages were removed.
 local function pop_ids(queue, count)
   local ids, scores, skipped = {}, {}, 0
   if queue.packed_settings then
@@ -170,6 +177,7 @@ local function pop_ids(queue, count)
   return ids, scores, skipped
 end
 
+-- Undoes pop_ids for the ids from position `from` on.
 local function put_back(queue, ids, scores, from)
   for at = #ids, from, -1 do
     if scores[at] then
@@ -189,8 +197,8 @@ local function fields_of(ids)
   return fields
 end
 
--- Delivers from any queue. `consumer_id`: the calling consumer if it waits, else empty. `due_at`: the queue's value in `due`.
--- With `request.consumers`, each delivery goes to the next of these.
+-- Delivers from any queue. `consumer_id` is the caller's member of `waiting_consumers`, or empty if it does not wait. `due_at` is
+-- the queue's score in `due`. If the call serves several requests, `request.consumers` lists the consumer of each delivery.
 function Take.messages(queue, request, consumer_id, due_at, reply, outcome)
   local now_ms, config, ends_at = queue.now_ms, queue.config, request.ends_at
   if not request.overrides and config.visibility_ms then
@@ -198,13 +206,14 @@ function Take.messages(queue, request, consumer_id, due_at, reply, outcome)
   end
   local to_take = share_of(queue, consumer_id, request.max)
   local skipped, taken = 0, 0
-  -- Whatever this call has read before, there is budget for one message.
+  -- This leaves enough read budget for one message, however much the call has already read.
   queue.bytes_read = math.min(queue.bytes_read or 0, Limits.script_read_bytes_max)
   if to_take == 0 then
-    -- Otherwise the first write takes an id from its list, which needs no memory.
+    -- A full Redis checks only a script's first write (see lib/memory). That is usually a pop, which it allows, but no pop
+    -- follows here.
     Memory.ignore_maxmemory(queue.due)
   end
-  -- The rate of a key, and the end of a job, can make the queue due earlier than `due_at`.
+  -- Applying key_rate or ending a job can lower the queue's score in `due`. `due_at` must then be read again.
   local may_be_earlier = config.key_rate
   while to_take > 0 and ReadBudget.has_room(queue) and skipped < skipped_ids_max do
     local ids, scores, removed_skipped = pop_ids(queue, math.min(to_take, read_group_max))
@@ -222,7 +231,7 @@ function Take.messages(queue, request, consumer_id, due_at, reply, outcome)
       local record, previous_delivery = found[2 * at - 1], found[2 * at]
       local payload = record and queue.shared and redis.call("HGET", queue.shared, id)
       queue.bytes_read = queue.bytes_read + #(record or "") + #(payload or "")
-      -- A message that should be handled alone is the only delivery of its call.
+      -- A message that may have crashed its worker is the only delivery of its call (see queue/lib/delivery/poison_messages).
       local handle_alone = previous_delivery and PoisonMessages.has_vanished(previous_delivery)
       if to_take == 0 or (handle_alone and taken > 0) then
         put_back(queue, ids, scores, at)
@@ -234,7 +243,7 @@ function Take.messages(queue, request, consumer_id, due_at, reply, outcome)
         priority, expires_at, key = Record.attributes_of(record)
       end
 
-      -- Why the message is not delivered. A record or a payload is missing only after a partial loss of data.
+      -- The reason not to deliver this message, if any. A record or a payload is missing only after a partial loss of data.
       local skip_reason
       if not record then
         skip_reason = "missing"
@@ -256,7 +265,7 @@ function Take.messages(queue, request, consumer_id, due_at, reply, outcome)
       elseif skip_reason == "held_back" then
         skipped = skipped + hold_back_skips
       else
-        -- Deliveries to several consumers get places of their own, because each may be requeued separately.
+        -- Deliveries to different consumers get distinct sort times, so that they keep their order if requeued separately.
         local consumer = request.consumers and request.consumers[taken + 1] or request.consumer
         local later_us = request.consumers and taken
         local delivery_record, delivery, attempt = Record.begin_delivery(
@@ -265,7 +274,7 @@ function Take.messages(queue, request, consumer_id, due_at, reply, outcome)
         record = payload and record .. payload or record
         deliveries[#deliveries + 1] = Record.delivery_field .. id
         deliveries[#deliveries + 1] = delivery_record
-        -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
+        -- Fractions of a millisecond preserve the order of these messages if they time out together.
         timeouts[#timeouts + 1] = ends_at + taken / Scores.timeout_positions_per_ms
         timeouts[#timeouts + 1] = id
         Delivery.describe(reply, id, delivery, attempt, record, request.generation, handle_alone)
@@ -294,7 +303,7 @@ function Take.messages(queue, request, consumer_id, due_at, reply, outcome)
   if taken > 0 and (config.rate or config.rate_per_s) then -- rare
     Rate.use(queue, taken)
     if config.rate and redis.call("EXISTS", queue.waiting_consumers) == 1 then
-      WaitingConsumers.wake_owner_for_rate(queue)
+      WaitingConsumers.schedule_wake_for_rate(queue)
     end
   end
   return taken

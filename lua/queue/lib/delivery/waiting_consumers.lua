@@ -1,7 +1,10 @@
--- Consumers that wait for a message, in the sorted set `waiting_consumers`. Each is `session:number`, with the session of its
--- node. Its score is its position in the wait queue. For a woken consumer, the score is the negative of the time until which a
--- message is kept for it. A wake-up only says that there is a message: the node takes it with queue.consume. If it does not do
--- so in time, the next consumer is woken.
+-- The wait queue of consumers that found no message and are long polling. It is the sorted set `waiting_consumers`.
+--
+-- A member is `session:number`, where the session identifies the consumer's node and expires unless that node renews it. A
+-- positive score is the consumer's position in the wait queue. A negative score marks a woken consumer, and is the negated time
+-- until which one message is reserved for it.
+--
+-- A wake-up delivers nothing. The node must fetch the message with queue.consume, and if it is late, the next consumer is woken.
 local Due = require("queue.lib.storage.due")
 local Queue = require("queue.lib.storage.queue")
 
@@ -12,16 +15,18 @@ local wait_ms_max = 120000 -- no consumer waits longer than this
 
 local session_pattern = "^%x+"
 
--- The position of a lone consumer. Others join before and behind it, and positions must stay positive.
+-- The position around which an empty wait queue starts. It is large because consumers also join at the front, and positions must
+-- stay positive.
 local middle_position = 1000000000000
 
--- How many messages are kept for woken consumers.
+-- Returns how many messages are reserved for woken consumers.
 function WaitingConsumers.kept_for_woken(queue)
   return redis.call("ZCOUNT", queue.waiting_consumers, "-inf", "(-" .. queue.now_ms)
 end
 
--- Whether the head of the list of ready messages is certainly the next message of a queue without settings, and is for this
--- consumer: it was woken, or nobody waits.
+-- Returns whether a consumer may simply pop the list `ready` of a queue without settings. The head of the list must be the next
+-- message, so there must be no priorities or removed messages. The consumer must also have been woken or, if it does not wait
+-- itself, find nobody waiting.
 function WaitingConsumers.may_take_head(waiting_consumers, urgent, removed, consumer_id, now_ms)
   if consumer_id == "" then
     return redis.call("EXISTS", waiting_consumers, urgent, removed) == 0
@@ -29,15 +34,16 @@ function WaitingConsumers.may_take_head(waiting_consumers, urgent, removed, cons
   return (redis.call("ZSCORE", waiting_consumers, consumer_id) or 0) + now_ms < 0 and redis.call("EXISTS", urgent, removed) == 0
 end
 
--- While the delivery rate is used up, only the passing of time can wake waiting consumers.
-function WaitingConsumers.wake_owner_for_rate(queue)
+-- Makes the partition owner process the queue when the rate limit permits the next delivery. No publish or ack need happen at
+-- that time, so nothing else would wake the waiting consumers.
+function WaitingConsumers.schedule_wake_for_rate(queue)
   local at = Queue.rate_permits_at(queue)
   if at < math.huge then
     Due.wake_owner_by(queue, at)
   end
 end
 
--- Wakes as many consumers as there are messages for them, and never two for the same message.
+-- Wakes one consumer for each deliverable message that is not yet reserved. It drops consumers whose session has expired.
 function WaitingConsumers.wake(queue)
   if not queue.packed_settings or redis.call("EXISTS", queue.waiting_consumers) == 0 then
     return
@@ -62,13 +68,14 @@ function WaitingConsumers.wake(queue)
   if woken > 0 then
     Due.wake_owner_by(queue, now_ms + wake_ms)
   else
-    WaitingConsumers.wake_owner_for_rate(queue)
+    WaitingConsumers.schedule_wake_for_rate(queue)
   end
 end
 
--- Call this after a consumer has asked for messages. If it got any, it leaves the wait queue. If it got none, it keeps its
--- position for session_ms, or moves to the front if it was woken for nothing. `consumer_id` is empty for a consumer that does not
--- wait.
+-- Updates the wait queue after a consumer has asked for messages. `consumer_id` is empty for a consumer that does not wait.
+--
+-- The consumer leaves if it got a message, or if `session_ms` is 0. Otherwise its node's session is renewed for `session_ms`, and
+-- it joins at the back or keeps its position. A consumer that was woken but got nothing moves to the front.
 function WaitingConsumers.settle(queue, consumer_id, session_ms, has_taken)
   if consumer_id == "" then
     return

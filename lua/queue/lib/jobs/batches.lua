@@ -1,4 +1,7 @@
--- Counts the ends of the members of a batch. The children of a step are a batch, too (see queue/lib/steps/children).
+-- Counts the jobs of a batch as they end, and starts the batch's follow-up message after the last one (see queue.batch).
+--
+-- The children of a step also form a batch (see queue/lib/steps/children). Their last end schedules a check that wakes the
+-- parent.
 local Limits = require("limits")
 local Chain = require("queue.lib.jobs.chain")
 local ChildChecks = require("queue.lib.steps.child_checks")
@@ -10,8 +13,8 @@ local Record = require("queue.lib.storage.record")
 
 local Batches = {}
 
--- Writes a batch. If it is closed and its last member has ended, the message that follows it stops waiting. That happens once,
--- because a closed batch gets no more members and each member is counted once.
+-- Writes a batch. If the batch is closed and all its jobs have ended, this also releases the follow-up message. That happens only
+-- once, because a closed batch accepts no more jobs and each job is counted once.
 function Batches.save(queue, name, batch)
   local messages = queue.messages
   local field = Record.batch_field .. name
@@ -22,9 +25,10 @@ function Batches.save(queue, name, batch)
   end
   redis.call("ZADD", queue.expiring, queue.now_ms + Limits.batch_known_ms, field)
   Due.wake_owner_by(queue, queue.now_ms + Limits.batch_known_ms)
-  -- The follow-up waits with the field of the batch as its ordering key. It may have been removed, and its id used again.
-  local place = Record.ordering_member(field, 0, id)
-  if redis.call("ZREM", queue.ordering_queue, place) == 1 then
+  -- The follow-up waits in `ordering_queue`, with the batch's field name as its ordering key. If it is not there, it was removed,
+  -- and its id may now belong to another message.
+  local member = Record.ordering_member(field, 0, id)
+  if redis.call("ZREM", queue.ordering_queue, member) == 1 then
     local record = Headers.with_batch_counts(ReadBudget.read_record(queue, id), batch.total, batch.failed)
     local priority, _, key = Record.attributes_of(record)
     redis.call("HSET", messages, id, record)
@@ -35,7 +39,8 @@ function Batches.save(queue, name, batch)
   end
 end
 
--- Takes one member from the pending ones. `member` has the name of its `batch` and that batch's `stem`. `failed`: 1 or 0.
+-- Counts the end of one job. `member.batch` is the batch's name, and `member.stem` distinguishes it from other batches that have
+-- had this name. `failed` is 1 if the job failed, and 0 otherwise.
 function Batches.count_member(queue, member, failed)
   local batch = Record.read_packed(queue.messages, Record.batch_field .. member.batch)
   if not batch.pending or batch.stem ~= member.stem then
@@ -50,8 +55,10 @@ function Batches.count_member(queue, member, failed)
   Batches.save(queue, member.batch, batch)
 end
 
--- Defers the count of a child that has ended until count_if_settled. Returns false if the count was already deferred.
--- `check_in_ms`: when a node first checks whether the parent is to wait (simpul_server/duties/child_waits.py).
+-- Keeps an ended child pending in its batch until it has settled, which means that its own children and cleanups have ended too
+-- (see Chain.is_unsettled). Returns false if its count in this batch was already deferred.
+--
+-- After `check_in_ms`, a node checks whether the parent should go on waiting (simpul_server/duties/child_waits.py).
 function Batches.defer_count(queue, id, member, failed, check_in_ms)
   local earlier = Record.read_packed(queue.messages, Record.uncounted_field .. id)
   local deferred = { batch = member.batch, stem = member.stem, failed = failed, since_ms = earlier.since_ms or queue.now_ms }
@@ -71,7 +78,7 @@ function Batches.count_deferred(queue, id)
   end
 end
 
--- Call this when the chain of a job has advanced.
+-- Makes a job's deferred count if the job has now settled. Call this after Chain.advance.
 function Batches.count_if_settled(queue, id)
   if not Chain.is_unsettled(queue.messages, id) then
     Batches.count_deferred(queue, id)

@@ -1,8 +1,10 @@
--- The released cleanups of a job form a chain. One of them is active, and `chain_field` names it (see queue/lib/storage/record).
--- The others wait in `ordering_queue`, with that field as their ordering key. So does the job itself after a restart, and a new
--- one with its id. See Chain.acquire_for_new for the exception.
+-- Runs the cleanups of a failed job one at a time (see queue/lib/jobs/cleanup). That sequence is the job's chain.
 --
--- During a wind-down (see queue/lib/jobs/wind_down), no cleanup becomes active and the field is empty.
+-- The job's chain_field (see queue/lib/storage/record) has the id of the active cleanup. The other cleanups wait in
+-- `ordering_queue`, with that field's name as their ordering key. If the job is restarted, or its id is published again, it waits
+-- behind them, so that they cannot undo its new work. Chain.acquire_for_new has the one exception.
+--
+-- While the job's children are being stopped (see queue/lib/jobs/wind_down), no cleanup becomes active and the field is empty.
 local Flow = require("queue.lib.storage.flow")
 local JobRecord = require("queue.lib.storage.job_record")
 local Message = require("queue.lib.storage.message")
@@ -12,14 +14,14 @@ local Record = require("queue.lib.storage.record")
 
 local Chain = {}
 
--- Whether a message may become ready now: acquire_key_slot for one that may have to wait in a chain. `cleanup_of`: the id of its
--- job, if it is a cleanup. `resumes`: as in acquire_key_slot.
+-- Like Message.acquire_key_slot, for a message that may first have to wait in a chain. Returns true if the message may become
+-- ready now, and otherwise adds it to `ordering_queue`. For a cleanup, `cleanup_of` is the id of the job that released it.
 function Chain.acquire_slots(queue, id, key, cleanup_of, resumes)
   local chain = queue.config.has_jobs and Record.chain_field .. (cleanup_of or id)
   if chain and redis.call("HEXISTS", queue.messages, chain) == 1 then
-    local place = Record.ordering_member(chain, redis.call("HINCRBY", queue.flow, Flow.places_field, 1), id)
-    redis.call("ZADD", queue.ordering_queue, 0, place)
-    redis.call("HSET", queue.messages, Record.place_field .. id, place)
+    local member = Record.ordering_member(chain, redis.call("HINCRBY", queue.flow, Flow.sequence_field, 1), id)
+    redis.call("ZADD", queue.ordering_queue, 0, member)
+    redis.call("HSET", queue.messages, Record.place_field .. id, member)
     return false
   elseif cleanup_of then
     redis.call("HSET", queue.messages, chain, id)
@@ -27,8 +29,8 @@ function Chain.acquire_slots(queue, id, key, cleanup_of, resumes)
   return Message.acquire_key_slot(queue, id, key, cleanup_of, resumes)
 end
 
--- The same for a message that was never delivered. If cleanups keep their ordering key until they end, a message with a key waits
--- only for that key, so that it keeps its place.
+-- Like Chain.acquire_slots, for a message that was never delivered. By default, cleanups hold their ordering key until they end.
+-- A message with an ordering key then waits only for that key, so that later messages with the key cannot overtake it.
 function Chain.acquire_for_new(queue, id, key)
   if key == "" or Queue.frees_key_slots(queue) then
     return Chain.acquire_slots(queue, id, key)
@@ -36,8 +38,8 @@ function Chain.acquire_for_new(queue, id, key)
   return Message.acquire_key_slot(queue, id, key)
 end
 
--- Call this when a cleanup ends, before it frees its slot of the ordering key, and with an empty id when a wind-down ends. If that
--- was the active one, the next one starts.
+-- Starts the next message in the chain of `job_id`, if `id` is the active cleanup. Call this when a cleanup ends, before it frees
+-- its slot of the ordering key. Also call it with an empty `id` when a wind-down ends.
 function Chain.advance(queue, id, job_id)
   local messages, chain = queue.messages, Record.chain_field .. job_id
   if redis.call("HGET", messages, chain) ~= id then
@@ -48,11 +50,11 @@ function Chain.advance(queue, id, job_id)
   end
   redis.call("HDEL", messages, chain)
   local from, to = Record.ordering_range(chain)
-  -- The job itself never becomes the active one, so the cleanup behind it starts, too.
-  for _, place in ipairs(redis.call("ZRANGEBYLEX", queue.ordering_queue, from, to, "LIMIT", 0, 2)) do
-    id = Record.ordering_member_id(place)
+  -- The next message may be the job itself, which never occupies the chain. In that case the cleanup behind it starts too.
+  for _, member in ipairs(redis.call("ZRANGEBYLEX", queue.ordering_queue, from, to, "LIMIT", 0, 2)) do
+    id = Record.ordering_member_id(member)
     local priority, _, key = Record.attributes_of(ReadBudget.read_record(queue, id))
-    redis.call("ZREM", queue.ordering_queue, place)
+    redis.call("ZREM", queue.ordering_queue, member)
     redis.call("HDEL", messages, Record.place_field .. id)
     if Chain.acquire_slots(queue, id, key, id ~= job_id and job_id) then
       Message.make_ready_from_now(queue, id, priority)
@@ -63,8 +65,8 @@ function Chain.advance(queue, id, job_id)
   end
 end
 
--- Whether a job that has ended is not yet settled: it winds down, or its parent awaits its active cleanup. Also returns that
--- cleanup.
+-- Returns whether an ended job has yet to settle: either its wind-down is in progress, or its parent awaits its active cleanup.
+-- Outside a wind-down, the second value is the id of the active cleanup.
 function Chain.is_unsettled(messages, id)
   local active = redis.call("HGET", messages, Record.chain_field .. id)
   if not active then
@@ -75,9 +77,9 @@ function Chain.is_unsettled(messages, id)
   return JobRecord.read(messages, active).is_awaited == true, active
 end
 
--- The id of the job in whose chain a message waits, given its member of `ordering_queue`; else false.
-function Chain.owner(place)
-  return string.sub(place, 1, 1) == Record.chain_field and string.sub(Record.ordering_member_key(place), 2)
+-- Returns the id of the job in whose chain a member of `ordering_queue` waits, or false if the member is not in a chain.
+function Chain.owner(member)
+  return string.sub(member, 1, 1) == Record.chain_field and string.sub(Record.ordering_member_key(member), 2)
 end
 
 return Chain

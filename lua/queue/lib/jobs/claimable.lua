@@ -1,12 +1,17 @@
--- Selects the messages that queue.claim may claim. It writes nothing.
+-- Selects the dead letters that queue.claim may claim. This module writes nothing.
+--
+-- A node claims dead letters before it moves them to another topic, so that no other caller moves them meanwhile. In a
+-- dead-letter topic they arrive as ready messages, so a redrive searches those too.
 --
 -- A `request` has these fields:
---   is_redrive        false if the letters move to the dead-letter topic
---   only_sent         it takes only letters that another topic sent here
---   restarts          jobs start again without their journals
+--   is_redrive        true for a redrive, and false for a move to the dead-letter topic
+--   only_sent         whether to select only dead letters that another topic sent here
+--   restarts          whether jobs start from the beginning, without their journals
 --   first_claimed_at  in a retry, the time of the first call
---   own_claim_end     in a retry, the end of its claim, by which it recognizes its own messages
--- A letter has the values of queue.claim's reply except the traceback. It has `is_ready` if it is claimed from the ready messages.
+--   own_claim_end     in a retry, the end of the request's earlier claim, by which it recognizes its own messages
+--
+-- A `letter` is a table with one message's values for the reply of queue.claim, except the traceback. It has `is_ready` if the
+-- message is claimed from among the ready messages.
 local Job = require("queue.lib.jobs.job")
 local Redrive = require("queue.lib.jobs.redrive")
 local Journal = require("queue.lib.steps.journal")
@@ -23,7 +28,7 @@ local Claimable = {}
 Claimable.letters_max = 100
 local examined_max = 1000
 
--- The record of a message; nil if the message is gone, or if its id was published again since the first call.
+-- Returns a message's record, or nil if the message is gone or its id was published again since the request's first call.
 local function original_record(queue, request, id)
   local record = ReadBudget.read_record(queue, id)
   if record ~= "" and Record.published_ms(record) <= (request.first_claimed_at or math.huge) then
@@ -31,7 +36,8 @@ local function original_record(queue, request, id)
   end
 end
 
--- Returns the journal with which a job runs after a redrive, why it cannot resume, and the topics of its old children.
+-- Returns the two values of Redrive.journal_after: the job's new journal, and the reason if it cannot run again. The third value
+-- lists the topics in which a restart may leave dead children, separated by <nul>.
 local function plan_redrive(queue, id, journal, restarts)
   local job = JobRecord.read(queue.messages, id)
   local child_topics = {}
@@ -57,7 +63,7 @@ local function complete_letter(queue, request, letter)
   return letter
 end
 
--- The letter for a dead message; nil if the request may not claim it.
+-- Returns the letter for a message in the sorted set `dead`, or nil if the request may not claim it.
 local function dead_letter(queue, request, id)
   local delivered, reason = unpack(redis.call("HMGET", queue.messages, Record.delivery_field .. id, Record.reason_field .. id))
   local claim_end = Record.claimed_until(reason)
@@ -72,7 +78,8 @@ local function dead_letter(queue, request, id)
   return complete_letter(queue, request, { id = id, delivered = delivered, record = record, reason = Record.without_claim(reason) })
 end
 
--- The letter for a message that is ready, or was so before it was claimed; nil if the request may not claim it.
+-- Returns the letter for a message that is ready, or was ready before it was claimed. Returns nil if the request may not claim
+-- it.
 local function ready_letter(queue, request, id)
   local delivered, reason = unpack(redis.call("HMGET", queue.messages, Record.delivery_field .. id, Record.reason_field .. id))
   local claim_end = Record.claimed_until(reason)
@@ -94,7 +101,8 @@ local function is_ready_or_claimed(queue, id)
   return not is_elsewhere and redis.call("HEXISTS", queue.messages, Record.place_field .. id) == 0
 end
 
--- Selects among the given ids. Returns the `letters`, and the number of ids that the read budget left `unexamined`.
+-- Selects among the given ids. Returns a table with the `letters`, and the number of ids left `unexamined` when the read budget
+-- ran out.
 function Claimable.among(queue, request, ids)
   local letters = {}
   for number, id in ipairs(ids) do
@@ -110,7 +118,7 @@ function Claimable.among(queue, request, ids)
   return { letters = letters, unexamined = 0 }
 end
 
--- Adds letters to a page. If the page is full before the last id, sets its `has_more`.
+-- Adds the claimable messages among `ids` to `page.letters`. Sets `page.has_more` if it stops before the last id.
 local function fill_page(queue, request, page, ids, letter_of)
   local letters = page.letters
   for _, id in ipairs(ids) do
@@ -128,8 +136,9 @@ local function fill_page(queue, request, page, ids, letter_of)
   end
 end
 
--- Selects the first `wanted` letters: dead ones from `offset` on, and with `searches_ready` then urgent and other ready ones.
--- Returns the `letters`, `has_more` if messages were left unexamined, and the `ready_head` if that was read.
+-- Selects the first `wanted` letters. It searches `dead` from `offset` on and then, with `searches_ready`, the ready messages.
+-- Returns a table with the `letters`, and `has_more` if messages were left unexamined. If it reached the list `ready`, the table
+-- also has `ready_head` (see queue/lib/storage/ready_head).
 function Claimable.first(queue, request, wanted, offset, searches_ready)
   local page = { letters = {}, wanted = wanted, has_more = false }
   fill_page(queue, request, page, redis.call("ZRANGE", queue.dead, offset, offset + examined_max - 1), dead_letter)

@@ -1,10 +1,12 @@
--- Jobs: messages that are kept after their end, report progress, are being cancelled, or belong to a batch. The first one sets
--- `has_jobs` in the settings of its queue. Other queues do none of this work.
+-- Handles the end of a job. A job is a message with further state: for example, it is kept after it ends, reports progress, is
+-- being cancelled or belongs to a batch. A queue's first job sets `has_jobs` in the settings, and other queues skip this work.
 --
--- A finished message keeps its fields (see queue/lib/storage/record), so nothing is copied and its id stays taken.
+-- A finished job stays in the hash `messages` (see queue/lib/storage/record), so nothing is copied and its id stays in use.
 --
--- Nodes are notified of jobs on one channel: `e` or `c`, the queue's key `ready`, <nul>, and the id of a message that has ended or
--- the consumer whose message is being cancelled (simpul_server/queue/jobs/job_notices.py).
+-- Scripts send nodes two kinds of notice on one Pub/Sub channel (simpul_server/queue/jobs/job_notices.py). Both name the queue by
+-- its Redis key `ready`:
+--   e{ready}<nul>{id}        this job has ended
+--   c{ready}<nul>{consumer}  a job that this consumer is running should be cancelled
 local Batches = require("queue.lib.jobs.batches")
 local Chain = require("queue.lib.jobs.chain")
 local Cleanup = require("queue.lib.jobs.cleanup")
@@ -33,26 +35,27 @@ function Job.notify_cancel(queue, consumer)
   redis.pcall("PUBLISH", Due.wake_channel_of(queue.due) .. jobs_channel, cancel_notice .. queue.ready .. "\0" .. consumer)
 end
 
--- The ids of the first finished messages that are kept no longer than `until_ms`.
+-- Returns the ids of up to `count` finished jobs whose retention ends by `until_ms`.
 function Job.first_finished(queue, until_ms, count)
   return redis.call("ZRANGEBYSCORE", queue.expiring, Scores.finished_band, Scores.finished_band + until_ms, "LIMIT", 0, count)
 end
 
--- Starts what waits for the end of a job: its wind-down and cleanups, the next cleanup of its chain, and its batch. Returns whether
--- its slot of the ordering key stays taken.
+-- Starts whatever waits for this job's end: the stopping of its children (see queue/lib/jobs/wind_down), its cleanups, and the
+-- count in its batch. If the job is itself a cleanup, the next cleanup starts. Returns true if a wind-down has taken over the
+-- job's slot of the ordering key.
 local function start_followers(queue, id, how, key, job)
   local keeps_slot, is_deferred = false, false
   local must_count = job.batch and not job.is_counted
   local failed = how == "done" and 0 or 1
-  -- A job that was removed or moved may be about to return, so its children are left to their periodic check.
+  -- A job that was removed, or moved to another topic ("dead"), may soon return. Its children are left to their periodic check.
   local has_ended = how ~= "removed" and how ~= "dead"
   local may_release_cleanups = job.has_cleanups and how ~= "done"
-  -- Without cleanups, a wind-down serves only a waiting parent, or passes a mark on.
+  -- With no cleanups to release, a wind-down is needed only if a parent may wait for it, or to mark the job's descendants.
   local may_be_awaited = job.children and (job.in_saga or job.is_superseded or (job.has_cleanups and job.batch))
   if has_ended and (may_release_cleanups or may_be_awaited) then -- rare
     local cause = how == "buried" and "dead" or how
     keeps_slot = Cleanup.end_saga_run(queue, id, job, may_release_cleanups and cause, key)
-    -- The batch of a child counts it only once it has settled.
+    -- A child stays pending in its batch until its own children and its awaited cleanups have ended.
     if must_count and Children.is_child_id(id) and Chain.is_unsettled(queue.messages, id) then
       is_deferred = Batches.defer_count(queue, id, job, failed, 0)
     end
@@ -69,7 +72,7 @@ local function start_followers(queue, id, how, key, job)
   if job.children and key ~= "" and not keeps_slot then -- rare
     Children.forget_key_holder(queue, id, key)
   end
-  -- An import removes an outdated job after it has released that job's cleanups.
+  -- A removed job can have waiting cleanups too: an import releases the cleanups of an outdated job, and then removes the job.
   if (job.cleanup_of or how == "removed") and key ~= "" and not keeps_slot then -- rare
     keeps_slot = Cleanup.keep_slot_for_next_cleanup(queue, job.cleanup_of or id, key)
   end
@@ -82,16 +85,18 @@ local function start_followers(queue, id, how, key, job)
   return keeps_slot
 end
 
--- What the end of a message means for jobs: its cleanups are released, its batch counts it, and its waiters are notified. `how` and
--- `key` as in Ending.end_message; `how` is buried for a message that stays as a dead letter. Returns whether the message is kept as
--- finished, and the ordering key whose slot the caller must free, or an empty text.
+-- Does the job-specific part of ending a message. It releases cleanups, counts the job in its batch, notifies waiting nodes and
+-- stores the result. `how` and `key` are as in Ending.end_message, and `how` may also be "buried" for a new dead letter.
+--
+-- Returns whether the message is kept as finished, and the ordering key whose slot the caller must free, or an empty string.
 function Job.finish(queue, id, how, key, result)
   local messages, now_ms = queue.messages, queue.now_ms
   local job = JobRecord.read(messages, id)
-  -- A job with a state has finished before, and is not kept again.
+  -- A job that already has a state finished earlier and is now being deleted, so it is not kept again.
   local keep_ms = not job.state and (job.keep_ms or queue.config.keep_finished_ms) or 0
   if job.has_stream and queue.with_streams then
-    table.insert(queue.with_streams, id) -- for queue.purge
+    -- queue.purge collects these ids, so that the streams are deleted too.
+    table.insert(queue.with_streams, id)
   end
   if job.group and Record.read_packed(messages, Record.coalesce_field .. job.group).id == id then
     redis.call("HDEL", messages, Record.coalesce_field .. job.group)
@@ -108,7 +113,8 @@ function Job.finish(queue, id, how, key, result)
   queue.notices = queue.notices or Due.wake_channel_of(queue.due) .. jobs_channel
   redis.pcall("PUBLISH", queue.notices, end_notice .. queue.ready .. "\0" .. id)
   if how == "dropped" and job.has_cleanups then
-    how = "expired" -- it stays known, or an outbox would publish the job that was just undone
+    -- The job is kept as expired. If its id were forgotten, an outbox would publish the job again after its cleanups undid it.
+    how = "expired"
   elseif how == "buried" or how == "removed" or how == "dropped" then
     return false, key
   end
@@ -117,9 +123,9 @@ function Job.finish(queue, id, how, key, result)
   if how == "cancelled" or how == "expired" then
     redis.call("HDEL", messages, Record.reason_field .. id, Record.place_field .. id, Record.traceback_field .. id)
   end
-  -- Whole seconds, so that a busy queue removes many in one step and is not due all the time.
+  -- The time is rounded up to a whole second, so that a busy queue deletes many jobs at once and is not constantly due.
   local until_ms = math.ceil((now_ms + keep_ms) / 1000) * 1000
-  -- The jobs of one call mostly share this time, so its score is formatted once.
+  -- Most jobs of one call share this time, so the formatted score is cached in `queue`.
   if queue.kept_until ~= until_ms then
     queue.kept_until = until_ms
     queue.kept_score = string.format("%.0f", Scores.finished_band + until_ms)

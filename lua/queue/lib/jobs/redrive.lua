@@ -1,4 +1,10 @@
--- Whether a dead job may run again, and with which journal. simpul_server/queue/dead_letters/skipped_jobs.py explains the reasons.
+-- Decides whether a redrive may run a dead job again, and with which journal.
+--
+-- A redriven job normally resumes, and skips the steps in its journal. That is wrong if those steps have since been undone, for
+-- example by its cleanups. Such a job needs a restart, which discards the journal. The old run is then "superseded": its dead
+-- children and cleanups must never be redriven, because they would interfere with the new run.
+--
+-- In this file, `job` is a job record (see queue/lib/storage/job_record) and `journal` is the text of a journal.
 local CleanupEntry = require("queue.lib.jobs.cleanup_entry")
 local WindDown = require("queue.lib.jobs.wind_down")
 local ChildChecks = require("queue.lib.steps.child_checks")
@@ -20,7 +26,8 @@ local function has_dead_cleanup(queue, journal)
   return false
 end
 
--- Returns the text of the journal with which a job runs again; or nil, and why it may not. `job`: its job record.
+-- Returns the journal with which a job runs again, or nil and the reason why it may not run. The reasons are explained in
+-- simpul_server/queue/dead_letters/skipped_jobs.py.
 function Redrive.journal_after(queue, job, journal, restarts)
   if job.is_undone then
     return nil, "parent_undone"
@@ -40,7 +47,8 @@ function Redrive.journal_after(queue, job, journal, restarts)
   return resumed
 end
 
--- The unfinished cleanups of a job that is restarted still run. But once dead, they and their children would undo its new run.
+-- Marks the unfinished cleanups of a restarted job as superseded. They still run before the job does. But if they or their
+-- children become dead letters, a later redrive must skip them, because they would undo the new run.
 local function supersede_cleanups(queue, journal)
   for _, id in ipairs(CleanupEntry.cleanup_ids(journal, "released")) do
     ReadBudget.count_work(queue, ReadBudget.cleanup_lookup_cost)
@@ -56,12 +64,14 @@ local function supersede_cleanups(queue, journal)
   end
 end
 
--- An import does not mark released cleanups in `job`.
+-- Returns whether the job has or had cleanups, or descends from a job with cleanups. It also checks the journal, because an
+-- import does not note released cleanups in the job record.
 local function is_saga_run(job, journal)
   return JobRecord.is_in_saga(job) or CleanupEntry.has_cleanup(journal, "released")
 end
 
--- Adds to `topics` those with children that have failed or may yet fail. `topics` is a list of at most 100 names, and also their set.
+-- Adds to `topics` each topic in which the job has children that failed or may yet fail. `topics` is a list of at most 100 names.
+-- It also maps each name to true, to detect duplicates.
 local function add_topics_of_failed_children(queue, journal, topics)
   local topics_max = 100
   for _, entry in ipairs(JournalEntry.entries_in(journal, JournalEntry.step_section)) do
@@ -77,15 +87,15 @@ local function add_topics_of_failed_children(queue, journal, topics)
   end
 end
 
--- Adds to `topics` those in which a restart of this job may leave dead children that a redrive would run.
+-- Adds to `topics` each topic in which a restart of this job may leave dead children that a redrive would still run.
 function Redrive.add_child_topics(queue, job, journal, topics)
   if job.children and not is_saga_run(job, journal) then
     add_topics_of_failed_children(queue, journal, topics)
   end
 end
 
--- Call this before a dead parent is cancelled. Its failed children may have been redriven since it read their outcomes, and no
--- check covers those. Returns the topics in which a redrive would still run its dead children.
+-- Stops the children of a dead parent that is about to be cancelled. Its failed children may have been redriven since it read
+-- their outcomes, and no periodic check covers those. Returns the topics in which a redrive would still run its dead children.
 function Redrive.abandon_children(queue, id, job)
   local journal = ReadBudget.count_read(queue, (Journal.read(queue.messages, id)))
   local topics = {}
@@ -93,7 +103,8 @@ function Redrive.abandon_children(queue, id, job)
   if not is_undone then
     add_topics_of_failed_children(queue, journal, topics)
   end
-  -- A job in a saga winds down at each of its ends. This wind-down is named like that of a rerun, and marks no child.
+  -- A job in a saga gets a wind-down whenever it ends, so only other jobs need one here. This wind-down is named like those of
+  -- WindDown.begin_unawaited, but does not mark the children as undone.
   if #topics > 0 and not JobRecord.is_in_saga(job) then
     local groups = WindDown.groups_in(queue, journal)
     if #groups > 0 then
@@ -103,7 +114,7 @@ function Redrive.abandon_children(queue, id, job)
   return topics
 end
 
--- Keeps the dead letters of a saga's run from being redriven after a new run.
+-- Marks the cleanups and descendants of a saga's old run, so that no redrive runs them once a new run has begun.
 function Redrive.supersede_run(queue, id, job, journal)
   if is_saga_run(job, journal) then
     supersede_cleanups(queue, journal)
@@ -112,7 +123,7 @@ function Redrive.supersede_run(queue, id, job, journal)
   end
 end
 
--- Lets a job start from the beginning: it has no journal, and its unfinished children are cancelled.
+-- Prepares a job for a restart: it deletes the journal, and arranges for the unfinished children to be cancelled.
 function Redrive.forget_run(queue, id, job, journal)
   Redrive.supersede_run(queue, id, job, journal)
   Journal.delete(queue, id)

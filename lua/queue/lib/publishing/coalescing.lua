@@ -1,8 +1,11 @@
--- Coalescing: a message replaces the content of the newest message of its group, if that one was never delivered. Nodes compute
--- the group from task and ordering key (simpul_server/queue/publishing/coalesce.py).
+-- Publishes messages with the option `coalesce`, which merges repeated requests for the same work into one message.
 --
--- `coalesce_field` names the newest message of a group (see queue/lib/storage/record). It is no lock: whether that message can be
--- replaced is read from the message itself. Job.finish deletes the field when the message ends or becomes a dead letter.
+-- Nodes compute a group from a message's task and ordering key (simpul_server/queue/publishing/coalesce.py). If the group's
+-- newest message was never delivered, a new message replaces its content instead of being added.
+--
+-- The group's coalesce_field names that newest message (see queue/lib/storage/record). A delivery does not change the field, so
+-- scripts check the message itself to see whether it can be replaced. Job.finish deletes the field when the message ends or
+-- becomes a dead letter.
 local MessageList = require("queue.lib.publishing.message_list")
 local Options = require("queue.lib.publishing.options")
 local Store = require("queue.lib.publishing.store")
@@ -13,26 +16,26 @@ local Record = require("queue.lib.storage.record")
 
 local Coalescing = {}
 
--- Positions in the list of options (see queue/lib/publishing/options). Only messages that coalesce have them.
+-- The positions of two further options that only coalescing messages have (see queue/lib/publishing/options).
 Coalescing.group_option, Coalescing.max_delay_option = 6, 7
--- The result for a message that has replaced another.
+-- The result that a publish reports for a message that replaced another message's content.
 Coalescing.coalesced = 2
 
--- The value of `coalesce_field`, if its message can be replaced.
+-- Returns the decoded coalesce_field of a group, if the message that it names was never delivered.
 local function find_replaceable(queue, group)
   local newest = Record.read_packed(queue.messages, Record.coalesce_field .. group)
   return newest.id and redis.call("HEXISTS", queue.messages, Record.delivery_field .. newest.id) == 0 and newest
 end
 
--- Replaces payload and headers. The message keeps its id, state, position and priority. It gets the later expiry and the longer
--- keep_ms, because it stands for both requests. The old record is not read, so this needs no read budget.
+-- Replaces a message's payload and headers. The message keeps its id, state, position and priority. It now stands for both
+-- requests, so it gets the later expiry and the longer keep_ms. The old record is not read, so this uses no read budget.
 local function replace_content(queue, newest, data, options)
   local id, messages = newest.id, queue.messages
   local _, expires_at = Store.record_with(queue, options, "")
   local expiry = tonumber(redis.call("ZSCORE", queue.expiring, id))
   expires_at = expiry and expires_at > 0 and math.max(expires_at, math.floor(expiry)) or 0
   local record = Record.new(newest.first_ms, newest.priority, expires_at, options.key, options.headers, data)
-  -- This is the first write, so that a full Redis refuses it (see lib/memory).
+  -- This write must come first, because a full Redis refuses only a script's first write (see lib/memory).
   redis.call("HSET", messages, id, record)
   local job, topic_keep_ms = JobRecord.read(messages, id), queue.config.keep_finished_ms or 0
   if (options.keep_ms or topic_keep_ms) > (job.keep_ms or topic_keep_ms) then
@@ -45,7 +48,8 @@ local function replace_content(queue, newest, data, options)
   end
 end
 
--- Checks for room as Store.admit does, and makes it. A message that replaces another needs none. Returns a refusal, or nil.
+-- Checks that the queue has room, and drops old messages if its settings say so. A message that replaces another needs no room.
+-- Returns a refusal, or nil.
 local function make_room_for_new(queue, messages, lists, present)
   local new_ids, has_message = {}, {}
   for number = 1, #messages / MessageList.stride do
@@ -66,9 +70,11 @@ local function make_room_for_new(queue, messages, lists, present)
   return refusal
 end
 
--- Publishes to a queue that is no subscription, all messages or none. `messages` has id, delay_ms and data of each, and `lists`
--- their options. Returns a refusal, or nil and a table for each message: the `id` under which it is stored, and in `stored`
--- either `coalesced` or its result as in queue.publish. The caller wakes consumers.
+-- Publishes all of the messages or none. The queue must not be a subscription, and the caller must wake its consumers. `messages`
+-- is a flat list (see queue/lib/publishing/message_list), and `lists` has each message's options.
+--
+-- Returns a refusal, or nil and a table for each message. In that table, `id` is the id under which the content is stored, and
+-- `stored` is either Coalescing.coalesced or a result as in queue.publish.
 function Coalescing.publish(queue, messages, lists)
   local present, results = {}, {}
   local refusal = make_room_for_new(queue, messages, lists, present)
@@ -78,7 +84,7 @@ function Coalescing.publish(queue, messages, lists)
   for number = 1, #messages / MessageList.stride do
     local id, delay_ms, data = MessageList.get(messages, number)
     local options, group, result = Options.named(lists[number]), lists[number] and lists[number][Coalescing.group_option], 1
-    -- An id that exists belongs to a late retry, whose content must not replace that of later requests.
+    -- If the id already exists, this request is a late retry. Its content must not replace that of newer requests.
     local newest = group and redis.call("HEXISTS", queue.messages, id) == 0 and find_replaceable(queue, group)
     if newest then
       replace_content(queue, newest, data, options)

@@ -1,4 +1,7 @@
--- Publishes to several queues, all or none: to every subscription of a topic, or to the topic's own queue if it has none.
+-- Publishes atomically to every subscription of a topic, or to the topic's own queue if it has no subscriptions.
+--
+-- A script calls queues_from and admit_to_all, which write nothing. It then calls make_room, store_for_all for each message, and
+-- wake_in_all.
 -- Replies:
 --   TOPIC_SUBSCRIBED subscriptions:text[]: the topic's subscriptions are not those that the caller named; these are the current
 --     ones
@@ -11,17 +14,18 @@ local SharedPayloads = require("queue.lib.storage.shared_payloads")
 
 local FanOut = {}
 
--- With no more queues than this, Limits.copies_max does not apply.
+-- Limits.copies_max, which bounds messages times queues in one call, applies only above this number of queues.
 local few_queues_max = 16
 
--- The refusal that names the subscriptions of a topic. `config`: the topic's settings.
+-- Returns the refusal that gives the caller the topic's current subscriptions. `config` is the topic's settings.
 function FanOut.refuse_subscribed(config)
   local names = config.subscriptions or {}
   return { TOPIC_SUBSCRIBED, unpack(names, 1, math.min(#names, Limits.subscriptions_max)) }
 end
 
--- Returns the queues whose keys begin at `first` as tables for other functions, and the topic's settings.
--- `shared` has the payloads of subscriptions. The third value is whether these are the queues that get the topic's messages.
+-- Opens the queues whose Redis keys begin at position `first` of `keys`. Returns the queues, the topic's settings, and whether
+-- these are exactly the queues that should get the topic's messages. They may not be, because subscriptions can change after the
+-- caller has read them. `shared` is the hash with the subscriptions' payloads.
 function FanOut.queues_from(keys, first, topic_settings, due, sessions, shared, now_ms)
   local packed = redis.call("GET", topic_settings)
   local config = packed and cmsgpack.unpack(packed) or {}
@@ -42,7 +46,7 @@ function FanOut.queues_from(keys, first, topic_settings, due, sessions, shared, 
   return queues, config, are_current
 end
 
--- Those of the queues that are still subscriptions of the topic.
+-- Returns the queues that are still subscriptions of the topic.
 function FanOut.still_subscribed(queues)
   local left = {}
   for _, queue in ipairs(queues) do
@@ -53,8 +57,10 @@ function FanOut.still_subscribed(queues)
   return left
 end
 
--- Adds the ids that any of the topic's subscriptions still has to `present`. Returns a refusal if a queue is full, else the
--- number of messages to drop from each queue. With `may_skip`, a temporary subscription refuses nothing: it misses the messages.
+-- Checks that every queue accepts the messages, as Store.admit does for one. Returns a refusal, or nil and the number of messages
+-- to drop from each queue. Ids that any subscription still has are added to the set `present`.
+--
+-- With `may_skip`, a full or paused temporary subscription misses the messages instead of refusing the publish.
 function FanOut.admit_to_all(queues, config, count, id_of, present, may_skip)
   if config.paused_in then
     return { TOPIC_PAUSED }
@@ -62,8 +68,8 @@ function FanOut.admit_to_all(queues, config, count, id_of, present, may_skip)
   if #queues > few_queues_max and count * #queues > Limits.copies_max then
     return { BATCH_TOO_LARGE, math.floor(Limits.copies_max / #queues) }
   end
-  -- Ids are checked before anything is dropped: a message that is dropped to make room for others of a batch is not stored
-  -- again by the same batch.
+  -- Duplicates are found before anything is dropped. Otherwise a batch could drop a message to make room, and then store it
+  -- again.
   local shared = queues[1].shared
   if shared then
     for number = 1, count do
@@ -98,7 +104,8 @@ function FanOut.make_room(queues, excess)
   end
 end
 
--- Returns 1 if the message was new to any queue, else 0. If its id is in `present`, it is stored in none.
+-- Stores one message in all queues, unless its id is in `present`. Returns 1 if the message was new to any queue, and 0
+-- otherwise.
 function FanOut.store_for_all(queues, id, delay_ms, data, options, at, present)
   local shared, stored, missed = queues[1].shared, 0, 0
   if present[id] then

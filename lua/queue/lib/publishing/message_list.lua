@@ -1,10 +1,10 @@
--- The messages of a publish, as a flat list with id, delay_ms and data of each. Nodes send a batch in this form.
+-- Reads the flat list in which nodes send the messages of a publish. It has three values for each message: id, delay_ms and data.
 local MessageList = {}
 
 MessageList.stride = 3
 MessageList.id_at, MessageList.delay_at = 1, 2
 
--- The id, delay_ms and data of the message with this number, from 1.
+-- Returns the id, delay_ms and data of one message. `number` counts from 1.
 function MessageList.get(list, number)
   return unpack(list, MessageList.stride * (number - 1) + 1, MessageList.stride * number)
 end

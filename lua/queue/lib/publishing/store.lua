@@ -1,4 +1,7 @@
--- Stores messages: `Store.plainly` many at once in a queue without settings, `Store.message` one in any queue.
+-- Stores published messages, and enforces the queue's max_length.
+--
+-- In general, a script checks for room with Store.admit, makes room with Store.drop_oldest, and calls Store.message for each
+-- message. Store.plainly is a fast path that stores many messages at once in a queue without settings.
 -- Replies:
 --   TOPIC_PAUSED: publishing is paused
 --   TOPIC_FULL length: the topic or a subscription has this many messages and is full
@@ -18,18 +21,21 @@ local Scores = require("queue.lib.storage.scores")
 
 local Store = {}
 
--- A publish may drop at most this many messages in addition to one for each that it stores, and may skip at most this many
--- removed ones. It also stops at the read budget. Later publishes drop the rest; until then the queue is longer than its
--- max_length.
+-- Bounds the work of overflow = drop_oldest. A publish drops at most this many messages more than it stores, and skips at most
+-- this many ids. It also stops when its read budget is spent. The queue then exceeds max_length until later publishes drop more.
 local extra_drops_max = 100
 
-local data_offset = 2 -- from the id of a message
--- A look-up of ids also reads the payloads of existing messages, so it takes few. A write may have a thousand arguments.
+-- In a flat list of messages, the data comes this many positions after the id.
+local data_offset = 2
+-- The number of ids in one command. A lookup takes few, because it also reads the payloads of existing messages. A write is
+-- limited to 1000 arguments.
 local ids_per_lookup, ids_per_write = 25, 500
 
--- Stores messages without attributes or delay. One command for many is cheaper than one for each. `list` has id, delay_ms and
--- data of a message at `first`, `first + step`, and so on. Returns false, and stores nothing, if one of the ids exists.
--- `reserves`: see queue/lib/storage/memory_reserve.
+-- Stores messages that have no attributes or delay, with few commands for all of them. Returns false, and stores nothing, if an
+-- id already exists or occurs twice.
+--
+-- In `list`, the id, delay_ms and data of a message begin at `first`, `first + step`, and so on. With `reserves`, messages that
+-- join a backlog reserve memory (see queue/lib/storage/memory_reserve).
 function Store.plainly(messages, ready, now_ms, list, first, step, reserves)
   local record_prefix = Record.plain(now_ms, "")
   local ids, records, is_seen = {}, {}, {}
@@ -66,8 +72,8 @@ function Store.plainly(messages, ready, now_ms, list, first, step, reserves)
   return true
 end
 
--- How many of `count` messages would be stored. Each id counts once, and ids that exist already or were published too recently
--- do not count. `id_of` returns the id of a message by its number. Ids that exist are added to `present`.
+-- Returns how many of `count` messages are new. An id counts once, and not at all if it exists or was published within dedup_ms.
+-- `id_of` returns a message's id, given its number. Existing ids are added to the set `present`.
 function Store.count_new(queue, count, id_of, present)
   local is_counted, new = {}, 0
   for number = 1, count do
@@ -84,9 +90,10 @@ function Store.count_new(queue, count, id_of, present)
   return new
 end
 
--- Checks whether a queue has room for `count` more messages. Returns a refusal, or how many of the oldest messages must be
--- dropped for them. `leaving`: how many other messages are removed in the same step. Ids that are in `present` afterwards exist
--- and are not stored, even if their message is dropped to make room for the others.
+-- Checks whether a queue accepts `count` more messages. Returns a refusal, or nil and the number of old messages to drop first.
+-- `leaving` is the number of other messages that the same call removes. `id_of` and `present` are as in Store.count_new.
+--
+-- The caller must not store an id that is in `present` afterwards, even if the existing message is then dropped to make room.
 function Store.admit(queue, count, id_of, present, leaving)
   local config = queue.config
   if config.paused_in then
@@ -115,8 +122,8 @@ function Store.admit(queue, count, id_of, present, leaving)
   return { TOPIC_FULL, length }
 end
 
--- Takes the message with the lowest priority that would be delivered next. Returns its id, and whether it was already removed; nil
--- if there is none that may be dropped.
+-- Pops the oldest ready message of the lowest priority. Returns its id, and whether the message had already been removed. Returns
+-- nil if there is no message that may be dropped.
 local function pop_lowest(queue)
   local id = redis.call("LPOP", queue.ready)
   if id then
@@ -132,6 +139,7 @@ local function pop_lowest(queue)
   return id, false
 end
 
+-- Drops up to `excess` ready messages to make room, lowest priority first.
 function Store.drop_oldest(queue, excess)
   local dropped, skipped = 0, 0
   -- Records are read only for their ordering keys.
@@ -143,7 +151,8 @@ function Store.drop_oldest(queue, excess)
     elseif is_removed then
       skipped = skipped + 1
     elseif queue.config.has_jobs and JobRecord.read(queue.messages, id).cleanup_of then
-      Message.make_ready(queue, id, Limits.priority_max + 1) -- where no later call has to skip it
+      -- A cleanup is never dropped. It moves ahead of the highest priority, so that later calls need not skip it again.
+      Message.make_ready(queue, id, Limits.priority_max + 1)
       skipped = skipped + 1
     else
       local _, _, key = Record.attributes_of(has_keys and ReadBudget.read_record(queue, id) or "")
@@ -155,13 +164,14 @@ function Store.drop_oldest(queue, excess)
     redis.call("HINCRBY", queue.flow, Flow.dropped_field, dropped)
   end
   if dropped < excess then
-    -- The owner of the partition skips the rest.
+    -- The partition owner clears the remaining ids of removed messages from the head of the list.
     Due.wake_owner_by(queue, queue.now_ms)
   end
 end
 
--- Delays a message, unless its time has come. Nodes send `deliver_at_ms`, a time since 1970, as a negative `delay_ms`. Fractions
--- of a millisecond keep the order of messages of a batch that become due together.
+-- Delays a message and returns true, or returns false if it is already due. A negative `delay_ms` is a negated `deliver_at_ms`,
+-- in ms since 1970. The position `at` adds a fraction of a millisecond, which preserves the order of messages that are due
+-- together.
 local function delay(queue, id, delay_ms, at)
   local deliver_at_ms = delay_ms + 0 < 0 and -delay_ms
   local due_at = deliver_at_ms or queue.now_ms + delay_ms
@@ -173,7 +183,7 @@ local function delay(queue, id, delay_ms, at)
   return true
 end
 
--- The record of a new message, and when it expires; 0 = never.
+-- Returns the record of a new message and its expiry time, or 0 for never. The shorter of ttl_ms and retention_ms applies.
 function Store.record_with(queue, options, data)
   local ttl_ms = options.ttl_ms
   local retention_ms = queue.config.retention_ms or 0
@@ -187,9 +197,11 @@ function Store.record_with(queue, options, data)
   return Record.new(queue.now_digits, options.priority, expires_at, options.key, options.headers, data), expires_at
 end
 
--- Stores one message; `at` is its position among those that are stored together. Returns 1 if it was stored, 0 when its id is
--- in the queue or was published within its dedup_ms. `options` come from queue/lib/publishing/options. With `is_held` the caller
--- gives it its state. With `queue.reserves` it reserves memory (see queue/lib/storage/memory_reserve).
+-- Stores one message. Returns 1 if it was stored, or 0 if its id is in the queue or was published within dedup_ms. With
+-- `queue.reserves`, the message also reserves memory (see queue/lib/storage/memory_reserve).
+--   options  the result of Options.named
+--   at       the message's position among those that the call stores
+--   is_held  if true, the message becomes neither ready nor delayed, and the caller must give it a state
 function Store.message(queue, id, delay_ms, data, options, at, is_held)
   local dedup_ms, now_ms = queue.config.dedup_ms, queue.now_ms
   local until_ms = dedup_ms and redis.call("ZSCORE", queue.seen, id)
@@ -212,7 +224,7 @@ function Store.message(queue, id, delay_ms, data, options, at, is_held)
     Queue.mark_jobs(queue)
     JobRecord.create(queue.messages, id, options)
   end
-  -- The message becomes ready unless it is held, is delayed, or must wait for a slot.
+  -- The message becomes ready unless it is held, is delayed, or must wait in `ordering_queue`.
   local ready_length
   if not is_held then
     local is_delayed = delay_ms ~= "0" and delay(queue, id, delay_ms, at)
@@ -221,7 +233,7 @@ function Store.message(queue, id, delay_ms, data, options, at, is_held)
       ready_length = Message.make_ready(queue, id, options.priority)
     end
   end
-  -- Only a message in a short list of ready messages needs no reserve.
+  -- Every message gets a reserve, unless it has joined a short list of ready messages.
   if queue.reserves and not (ready_length and ready_length <= MemoryReserve.backlog_min) then -- rare
     MemoryReserve.reserve(queue.messages, id, options.keep_ms or queue.config.keep_finished_ms)
   end

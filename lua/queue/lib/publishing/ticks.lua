@@ -1,4 +1,4 @@
--- Publishes the messages of a schedule.
+-- Publishes the messages of a schedule, when it is due or is run on request. Each time at which a schedule is due is a tick.
 local Coalescing = require("queue.lib.publishing.coalescing")
 local FanOut = require("queue.lib.publishing.fan_out")
 local MessageList = require("queue.lib.publishing.message_list")
@@ -6,11 +6,12 @@ local Options = require("queue.lib.publishing.options")
 
 local Ticks = {}
 
--- `queues` and `config` come from FanOut.queues_from, `messages` and `lists` are as in Coalescing.publish, and `may_skip` is as in
--- FanOut.admit_to_all. Returns a refusal, or nil and the id under which the first message is stored.
+-- Publishes the messages and wakes consumers. Returns a refusal, or nil and the id under which the first message is stored.
+-- `queues` and `config` come from FanOut.queues_from. See Coalescing.publish for `messages` and `lists`, and FanOut.admit_to_all
+-- for `may_skip`.
 function Ticks.publish(queues, config, messages, lists, may_skip)
   local refusal, results, excess
-  -- Subscriptions share a payload, which cannot be replaced. They get every tick.
+  -- Ticks do not coalesce in subscriptions, because a payload that several of them share cannot be replaced.
   if lists[1] and lists[1][Coalescing.group_option] and not queues[1].shared then
     refusal, results = Coalescing.publish(queues[1], messages, lists)
   else

@@ -1,12 +1,17 @@
--- The children of a step, in their own queue. They are a batch that is named after the stem of their ids, and has also:
---   check      see queue/lib/steps/child_checks; missing once all children are released
---   parents    a set with the parent's queue, id and step, between <nul>. An import into another topic adds a copy of the parent
---   positions  how many children have been published
---   opened_at  when the batch was opened, which distinguishes it from an earlier one of the same children
---   has_ended  set when the last pending child ends, until the parent has been woken
---   is_reported  see queue.check_child_wait
---   released   how many children are no longer kept for the parent
--- A child is kept for the longest time possible until its release. Its job_field has its `own_keep_ms` meanwhile.
+-- Tracks the child jobs that one step of a parent job has enqueued. This state is in the children's queue.
+--
+-- A child's id is `stem-index`, where the stem is the same for all children of the step. The children form a batch (see
+-- queue/lib/jobs/batches) that is named after the stem, and has these further fields:
+--   check        the children's check (see queue/lib/steps/child_checks). It is removed once all of them are released
+--   parents      a set of queue<nul>id<nul>step. It has several entries if an import has copied the parent to another topic
+--   positions    how many children have been published
+--   opened_at    when the batch was opened, which distinguishes it from an earlier batch of the same children
+--   has_ended    set from the end of the last pending child until the parent has been woken
+--   is_reported  queue.check_child_wait has already reported a long wait for these children
+--   released     how many children have been released
+--
+-- A child has the longest possible keep_ms, so that the parent can read its result. When the parent no longer needs it, the child
+-- is "released", and the `own_keep_ms` in its job record applies.
 local Limits = require("limits")
 local ChildChecks = require("queue.lib.steps.child_checks")
 local JobRecord = require("queue.lib.storage.job_record")
@@ -15,7 +20,8 @@ local Record = require("queue.lib.storage.record")
 
 local Children = {}
 
--- The key under which every batch, and each of its members, stores what distinguishes it from earlier batches of its name.
+-- `opened_at` is stored under the name "stem", although it is not the stem of the ids. Every batch and its jobs use that field to
+-- distinguish the batch from earlier ones of the same name.
 Children.opened_at = "stem"
 
 function Children.child_id(stem, index)
@@ -26,12 +32,12 @@ function Children.is_child_id(id)
   return string.find(id, "^child%-%x+%-%d+$") ~= nil
 end
 
--- The queue and the id in a member of `parents`.
+-- Returns the queue and the job id in an entry of `parents`.
 function Children.parse_parent(parent)
   return string.match(parent, "^(%Z*)%z(%Z*)")
 end
 
--- How a child has ended, or unfinished; and its job record.
+-- Returns a child's state and its job record. The state is how the child ended, "unfinished", or "vanished" if it does not exist.
 function Children.state_of_child(queue, id)
   local job = JobRecord.read(queue.messages, id)
   if job.state then
@@ -42,14 +48,15 @@ function Children.state_of_child(queue, id)
   return redis.call("ZSCORE", queue.dead, id) and "dead" or "unfinished", job
 end
 
--- Call this when a job that holds an ordering key waits for no more children.
+-- Deletes the note that this job holds the ordering key while it awaits children. Call this when the job stops doing either.
 function Children.forget_key_holder(queue, id, key)
   if redis.call("HGET", queue.messages, Record.key_holder_field .. key) == id then
     redis.call("HDEL", queue.messages, Record.key_holder_field .. key)
   end
 end
 
--- The batch of these children. An export or the deletion of the topic loses it; the parent then knows how many were `published`.
+-- Returns the batch of these children, or a new batch if none is stored. A batch does not survive an export or the deletion of
+-- its topic, so the caller passes the number of children that the parent knows to be `published`.
 function Children.read(queue, stem, published)
   local batch = Record.read_packed(queue.messages, Record.batch_field .. stem)
   if not batch.parents then
@@ -59,7 +66,7 @@ function Children.read(queue, stem, published)
   return batch
 end
 
--- Whether a copy of the parent, in another queue than `parent_queue`, has waited for these children since their last check.
+-- Returns whether an imported copy of the parent, outside `parent_queue`, has waited for these children since their last check.
 function Children.are_shared(queue, stem, parent_queue)
   for parent in pairs(Children.read(queue, stem, 0).parents) do
     if Children.parse_parent(parent) ~= parent_queue then
@@ -69,7 +76,7 @@ function Children.are_shared(queue, stem, parent_queue)
   return false
 end
 
--- Writes the batch, for a parent that waits for it.
+-- Writes the batch, registers `parent` as waiting for it, and starts its periodic check if it has none.
 function Children.save(queue, batch, stem, topic, parent)
   local is_checked = batch.check
   batch.check, batch.parents[parent], batch.released, batch.total = ChildChecks.check_of(stem, topic), true, 0, batch.positions
@@ -82,7 +89,7 @@ function Children.save(queue, batch, stem, topic, parent)
   end
 end
 
--- Makes an unfinished child a pending member of the batch. `job`: its job record.
+-- Adds an unfinished child, whose job record is `job`, to the batch as pending. The caller must save the batch.
 function Children.adopt(queue, batch, stem, id, job)
   JobRecord.join_children(queue.messages, id, job, stem, batch[Children.opened_at])
   batch.pending = batch.pending + 1

@@ -1,6 +1,8 @@
--- The journal of a durable job: its steps, the signals that it received, and the errors of its last attempts. Only queues with
--- `has_jobs` have journals. Their format is in queue/lib/steps/journal_entry. This module reads and replaces them as one text;
--- queue/lib/steps/journal_pages writes single entries.
+-- Reads, replaces and deletes a durable job's journal as a whole.
+--
+-- The journal stores the job's steps, signals, cleanups and latest errors, so that a later run can skip the work that is done.
+-- Only queues with `has_jobs` have journals. queue/lib/steps/journal_entry defines the text of a journal, and
+-- queue/lib/steps/journal_pages splits it into pages and writes single entries.
 local Limits = require("limits")
 local JournalEntry = require("queue.lib.steps.journal_entry")
 local ReadBudget = require("queue.lib.storage.read_budget")
@@ -10,8 +12,8 @@ local Journal = {}
 
 local pages_per_command = 500
 
--- Returns the text of a job's journal, or false if it has none, and its full pages. A caller may name one further field, whose
--- value comes third and costs no command.
+-- Returns the whole text of a job's journal, or false if it has none, and the list of its full pages. To save a command, the
+-- caller may pass one further field of `messages`, whose value is returned third.
 function Journal.read(messages, id, ...)
   local last, packed, further = unpack(redis.call("HMGET", messages, Record.journal_field .. id, Record.pages_field .. id, ...))
   local pages = {}
@@ -34,7 +36,7 @@ function Journal.read(messages, id, ...)
   return table.concat(pages) .. last .. open .. errors, pages, further
 end
 
--- Deletes all but the last page of a journal. `full`: the value of its pages_field.
+-- Deletes all pages of a journal except the last. `full` is the value of the job's pages_field.
 function Journal.delete_pages(queue, id, full)
   local count = cmsgpack.unpack(full).pages
   for number = -Record.index_pages, count do
@@ -61,8 +63,8 @@ function Journal.delete(queue, id)
   redis.call("HDEL", queue.messages, Record.journal_field .. id)
 end
 
--- Adds the error of an attempt to the journal of a job, if it has one. The oldest error makes room. Errors are optional: if this
--- is the script's first write and Redis is out of memory, the error is dropped.
+-- Adds an attempt's error to the job's journal, if the job has one. At the limit, the oldest error is dropped. The job does not
+-- depend on these errors, so the write is allowed to fail, as it does if it is the script's first write and Redis is full.
 function Journal.add_error(queue, id, attempt, message)
   local has_pages = redis.call("HEXISTS", queue.messages, Record.pages_field .. id) == 1
   local field = has_pages and Record.page_field(id, Record.errors_page) or Record.journal_field .. id

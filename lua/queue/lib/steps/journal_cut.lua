@@ -1,12 +1,13 @@
--- Splits a journal at a step, for queue.rerun.
+-- Truncates a journal at a step, so that queue.rerun can run the job again from that step.
 --
--- A cut has the entries of the `steps` that it removes, and of the `signals` that no kept wait has received. It does not use the
--- position of a signal among the steps, because an import changes that.
+-- A `cut` is a table with two lists of journal entries. `steps` are the steps to remove. `signals` are the signals that none of
+-- the remaining waits has received, which the user may keep or drop. They are found by matching signals with waits, and not by
+-- their positions among the steps, because an import changes those positions.
 local JournalEntry = require("queue.lib.steps.journal_entry")
 
 local JournalCut = {}
 
--- The signals that none of the waits among these steps has received. A wait receives the oldest of those that it awaits.
+-- Returns the signals that no wait among `steps` has received. A wait receives the oldest of the signals that it awaits.
 local function unreceived_signals(steps, signals)
   local positions, is_received, unreceived = {}, {}, {}
   for position, signal in ipairs(signals) do
@@ -29,7 +30,8 @@ local function unreceived_signals(steps, signals)
   return unreceived
 end
 
--- The cut that removes the entry `first`, all later steps, and all open sleeps and waits. `first` may be an open call.
+-- Returns the cut that removes the entry `first`, all later steps, and all unfinished sleeps and waits. `first` may itself be one
+-- of a job's concurrent waits (see queue/lib/steps/open_calls).
 function JournalCut.at(text, first)
   local kept, removed, is_reached = {}, {}, false
   for _, step in ipairs(JournalEntry.entries_in(text, JournalEntry.step_section)) do
@@ -43,13 +45,14 @@ function JournalCut.at(text, first)
   return { steps = removed, signals = unreceived_signals(kept, JournalEntry.entries_in(text, JournalEntry.signal_section)) }
 end
 
--- Numbered signals are kept or dropped together, because a gap in the numbers would stop their reader.
+-- Returns a signal's name without a number such as " #2". Numbered signals are kept or dropped together, because a job that reads
+-- them in sequence would stop at a gap.
 local function base_name(signal)
   local name = JournalEntry.parse(signal)
   return string.match(name, "^(.+) #%d+$") or name
 end
 
--- The base names of the signals of a cut, each once.
+-- Returns the distinct base names of a cut's signals.
 function JournalCut.signal_names(cut)
   local names, is_listed = {}, {}
   for _, signal in ipairs(cut.signals) do
@@ -61,8 +64,8 @@ function JournalCut.signal_names(cut)
   return names
 end
 
--- The text after a cut. `choices`: keep or drop, by the base names of its signals. Dropped calls go too, because their old
--- deadlines would apply to the new run.
+-- Returns the journal's text after the cut. `choices` maps each signal's base name to "keep" or "drop". Calls that the job no
+-- longer waits for are removed too, because their old deadlines would otherwise apply to the new run.
 function JournalCut.apply(text, cut, choices)
   local is_removed, kept = {}, {}
   for _, step in ipairs(cut.steps) do

@@ -1,7 +1,10 @@
--- The text of a journal: its entries, one after the other. No other Lua file parses or builds them.
+-- The text format of a durable job's journal. No other Lua file parses or builds its entries.
+-- simpul_server/queue/steps/journal.py reads and writes the same format.
 --
--- An entry is <nul>, its section, its name, "\1", then `state at_ms until_ms value`. Names have no control characters and values
--- no <nul>, so a plain search finds an entry. simpul_server/queue/steps/journal.py reads and writes the same format.
+-- A journal is a concatenation of entries. An entry is a <nul>, a letter for its section (its kind), its name, "\1", and then
+-- `state at_ms until_ms value`. `at_ms` is when it was stored. Names contain no control characters and values contain no <nul>,
+-- so a plain string search finds an entry.
+--
 --   section  name         state                          until_ms                   value
 --   s        of the step  done                           its run time               its result
 --                         sleeping, slept                the end of the sleep
@@ -14,16 +17,23 @@
 --   m        open         marked                         0
 --   o, x     of the call  sleeping, waiting              as for a step              as for a step
 --
--- The last three sections are those of queue/lib/steps/open_calls: a header, the open calls and the dropped calls. They follow
--- each other. The at_ms of the header is the start of the delivery that was suspended for these calls, or 0.
+-- Section c has the job's cleanups (see queue/lib/jobs/cleanup_entry).
 --
--- The four parts, with "\2" between them: the number of failed attempts, or the stem and topic of the children; hashes of the
--- steps that ran beside a failure; details as JSON; the result. The states retrying and children are open:
--- such a step moves to the end when it concludes, because a replay returns steps in the order of the journal.
+-- Sections m, o and x belong to a job with concurrent waits (see queue/lib/steps/open_calls). They are stored together: a header,
+-- the open calls and the dropped calls. The header's at_ms is the start of the delivery that was suspended for these calls, or 0.
+--
+-- A value of "four parts" has these, separated by "\2":
+--   1. The head: the number of failed attempts, or the children's stem (the prefix of their ids) and topic.
+--   2. `beside`: for a failure, hashes of the names of the steps that were running concurrently.
+--   3. Details, as JSON.
+--   4. The result.
+--
+-- A step in the state `retrying` or `children` has no outcome yet. When it gets one, its entry moves to the end, because a replay
+-- returns outcomes in the order of the journal.
 --
 -- A step with a result or a final failure has no deadline, so its until_ms holds how long it ran, or 0 if that is unknown.
 --
--- The at_ms of a step that ran inside another one has a leading zero. Readers that do not know this mark get the same number.
+-- A leading zero in at_ms marks a step that ran inside another step. Readers that do not know this mark parse the same number.
 local JournalEntry = {}
 
 JournalEntry.step_section, JournalEntry.signal_section, JournalEntry.error_section = "\0s", "\0g", "\0e"
@@ -49,6 +59,7 @@ function JournalEntry.section_of(entry)
   return string.sub(entry, 1, 2)
 end
 
+-- Returns the entry with its section changed to `section`.
 function JournalEntry.in_section(entry, section)
   return JournalEntry.section_of(entry) == section and entry or section .. string.sub(entry, 3)
 end
@@ -61,17 +72,17 @@ function JournalEntry.state_of(entry)
   return string.match(entry, "\1(%S+)")
 end
 
--- The first of the four parts of an entry's value.
+-- Returns the first part of an entry's value, up to the first "\2".
 function JournalEntry.head_of(entry)
   return string.match(entry, "\1%S+ %d+ %d+ ([^\2]*)")
 end
 
--- The second part.
+-- Returns the second part of a failure's value: the hashes of the steps that were running concurrently.
 function JournalEntry.beside_of(entry)
   return string.match(entry, "\2([^\2]*)")
 end
 
--- For a step with children: how many it has, and how many of them are known to be published. Nothing for any other step.
+-- Returns how many children a step has, and how many of them are known to be published. Returns nil for a step without children.
 function JournalEntry.child_counts(entry)
   local state = JournalEntry.state_of(entry)
   if state == "children" or state == "collected" or state == "child_failed" then
@@ -88,12 +99,12 @@ function JournalEntry.is_beside(beside, name)
   return string.find(beside, string.sub(redis.sha1hex(name), 1, 8), 1, true) ~= nil
 end
 
--- The value of a step that has succeeded after the failed attempts in the entry `retrying`.
+-- Returns the value for a step that has succeeded after failed attempts. It takes their number from the old entry `retrying`.
 function JournalEntry.recovered_value(retrying, result)
   return JournalEntry.head_of(retrying) .. "\2\2\2" .. result
 end
 
--- The entry with another state and value, and the same times.
+-- Returns the entry with a new state and value. Its times stay the same.
 function JournalEntry.with_outcome(entry, state, value)
   local beginning, times = string.match(entry, "^([^\1]+\1)%S+( %d+ %d+ )")
   return beginning .. state .. times .. value
@@ -104,7 +115,7 @@ function JournalEntry.with_until(entry, until_ms)
   return before .. string.format("%.0f", until_ms) .. string.sub(entry, after_at)
 end
 
--- A text in which a step has another state; nothing if the step is not in the text.
+-- Returns the text with the named step's state changed, or nil if the text does not contain that step.
 function JournalEntry.with_step_state(text, name, state)
   local _, to = string.find(text, JournalEntry.step_section .. name .. "\1", 1, true)
   if to then
@@ -113,7 +124,8 @@ function JournalEntry.with_step_state(text, name, state)
   end
 end
 
--- Returns the first entry from position `from` on that begins with `beginning`, and where it ends; nothing if there is none.
+-- Returns the first entry at or after position `from` that starts with `beginning`, and the position of its last byte. Returns
+-- nil if there is none.
 function JournalEntry.next_entry(text, beginning, from)
   from = string.find(text, beginning, from, true)
   if from then
@@ -126,7 +138,7 @@ function JournalEntry.find(text, section, name)
   return (JournalEntry.next_entry(text, section .. name .. "\1", 1))
 end
 
--- The entries of a section, oldest first.
+-- Returns the entries of one section, oldest first.
 function JournalEntry.entries_in(text, section)
   local entries = {}
   local entry, to = JournalEntry.next_entry(text, section, 1)
@@ -137,7 +149,7 @@ function JournalEntry.entries_in(text, section)
   return entries
 end
 
--- How many bytes shorter a text would be without its run times.
+-- Returns how many bytes the steps' run times add to a text. These bytes do not count towards the journal's size limit.
 function JournalEntry.run_time_bytes(text)
   local has_run_time = { done = true, recovered = true, gave_up = true, collected = true, child_failed = true }
   local bytes = 0
@@ -151,13 +163,14 @@ function JournalEntry.run_time_bytes(text)
   return bytes
 end
 
--- Whether a step has returned failed children as its result, with return_failures.
+-- Returns whether a step's result includes failed children, which the option return_failures allows.
 function JournalEntry.has_returned_failures(step)
   local details = JournalEntry.state_of(step) == "collected" and string.match(step, "^[^\2]*\2[^\2]*\2([^\2]*)")
   return details and string.find(details, ',"failures":[{', 1, true) ~= nil
 end
 
--- Whether this signal ends a wait. A wait without a list of signals has the name of its signal.
+-- Returns whether the named signal ends the wait with the entry `wait`. A wait that lists no signals awaits the one with its own
+-- name.
 function JournalEntry.awaits(wait, signal_name)
   local name, _, _, value_at = JournalEntry.parse(wait)
   if value_at > #wait then
@@ -166,7 +179,8 @@ function JournalEntry.awaits(wait, signal_name)
   return string.find(wait, "\2" .. signal_name .. "\2", value_at, true)
 end
 
--- The signal that a wait receives: the oldest of those that it awaits. Signals never change, so neither does the winner.
+-- Returns the entry of the signal that a wait receives, which is the oldest that it awaits, or nil. Stored signals never change,
+-- so every replay gets the same signal.
 function JournalEntry.signal_of(text, wait)
   for _, signal in ipairs(JournalEntry.entries_in(text, JournalEntry.signal_section)) do
     if JournalEntry.awaits(wait, (JournalEntry.parse(signal))) then
@@ -175,7 +189,8 @@ function JournalEntry.signal_of(text, wait)
   end
 end
 
--- The text with `entry` in place of `stored`, the first one of its section and name; nothing if the text has none.
+-- Returns the text with the entry `stored` replaced by `entry`. It finds `stored` by its section and name, and returns nil if the
+-- text has no such entry.
 function JournalEntry.with_entry_replaced(text, stored, entry)
   local at = string.find(text, string.match(stored, "^[^\1]+\1"), 1, true)
   return at and string.sub(text, 1, at - 1) .. entry .. string.sub(text, at + #stored)
@@ -201,7 +216,7 @@ function JournalEntry.has_calls_header(text)
   return string.find(text, JournalEntry.mark_section, 1, true) ~= nil
 end
 
--- Splits a text into the open calls with their header, and the rest.
+-- Splits a text in two: the sections m, o and x, which have the concurrent waits, and everything else.
 function JournalEntry.split_off_calls(text)
   local from = string.find(text, JournalEntry.mark_section, 1, true)
   if not from then
@@ -211,7 +226,7 @@ function JournalEntry.split_off_calls(text)
   return string.sub(text, from, rest_at - 1), string.sub(text, 1, from - 1) .. string.sub(text, rest_at)
 end
 
--- The calls in a text of sleeps and waits, as queue/lib/steps/open_calls describes them.
+-- Parses the entries of sleeps and waits into a list of call tables (see queue/lib/steps/open_calls).
 function JournalEntry.parse_calls(text)
   local calls = {}
   for entry, name, state, at_ms, until_ms, signals in string.gmatch(text, "(%z[sox]([^\1]+)\1(%S+) (%d+) (%d+) (%Z*))") do

@@ -1,4 +1,8 @@
--- What a redrive or a rerun does with the stored failures in a journal.
+-- Removes stored failures from a journal, so that a redrive or a rerun tries the failed steps again.
+--
+-- That is safe only if the job started no step after the failure. A later step may have handled the failure by undoing earlier
+-- work. Steps that were already running are harmless, so a failure's entry lists them in its part `beside` (see
+-- queue/lib/steps/journal_entry).
 local JournalEntry = require("queue.lib.steps.journal_entry")
 
 local JournalFailures = {}
@@ -7,20 +11,21 @@ local function has_failure(text)
   return JournalEntry.has_state(text, "gave_up") or JournalEntry.has_state(text, "child_failed")
 end
 
--- The entry of a failure as it is added to this text. Only the first failure needs the steps beside it: a step that began before
--- that one also began before the later ones.
+-- Returns a failure's entry in the form in which it is added to `text`. Only the first failure keeps its list of concurrent
+-- steps, because a step that began before the first failure also began before all later ones.
 function JournalFailures.failure_entry(text, entry)
   return has_failure(text) and JournalEntry.without_beside(entry) or entry
 end
 
--- A concurrent sleep or wait gets its position at its end, but keeps the time of its start.
+-- Returns whether an entry is a sleep or a wait that began before the failure. A concurrent sleep or wait is appended when it
+-- ends, so it can follow the failure in the journal, but it keeps its start time.
 local function is_pause_from_before(entry, failed_ms)
   local state = JournalEntry.state_of(entry)
   return (state == "slept" or state == "received" or state == "timed_out") and JournalEntry.stored_ms_of(entry) < failed_ms
 end
 
--- The text of a journal in which failed steps run again, and failed children are read again. Returns nothing if a step has
--- followed a failure, because the job may have undone its work. Steps that were running beside the failed one do not count.
+-- Returns the journal's text without its failures, so that failed steps run again and the outcomes of failed children are read
+-- again. Returns nil if a step began after a failure.
 function JournalFailures.without_failures(text)
   if not has_failure(text) then
     return text
@@ -40,8 +45,8 @@ function JournalFailures.without_failures(text)
   return table.concat(entries)
 end
 
--- Whether one of these steps has followed a failure among them. That includes failed children that were returned as a result,
--- which a redrive keeps. The steps beside those are not stored, so every later step counts.
+-- Returns whether any of these steps began after a failure among them. Here, a step that returned failed children as its result
+-- also counts as a failure, although a redrive keeps it. Such a step has no list of concurrent steps, so every later step counts.
 function JournalFailures.has_step_after_failure(steps)
   for number = 1, #steps - 1 do
     if JournalEntry.has_returned_failures(steps[number]) then

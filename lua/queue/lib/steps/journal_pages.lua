@@ -1,12 +1,14 @@
--- Writes the journal of a job, so that a write costs its own size and not that of the journal.
+-- Writes a job's journal in pages, so that the cost of a write depends on the new entry and not on the size of the journal. A
+-- script calls JournalPages.open, changes the returned table with the functions below, and writes it with JournalPages.save.
 --
--- New entries are appended to the last page. When that is longer than `page_bytes`, its entries move to full pages, which are
--- written again only when a step in them changes its state. The last page may have any length: a journal of layout 5, and one that
--- was moved or imported, is all in it until the next write. queue/lib/storage/record has the fields.
+-- Each page is a hash field (see queue/lib/storage/record). New entries are appended to the last page. When that exceeds
+-- `page_bytes`, its entries move to "full pages", which are rewritten only when one of their steps changes. The last page can
+-- still have any length: a journal that was moved, imported or written in data layout 5 is entirely in it until the next write.
 --
--- A small index has a hash of each step's name in the full pages, so that a new step is stored without reading them.
--- Open concurrent waits (see queue/lib/steps/open_calls) have a page of their own, and do not count towards the limits.
--- Nor do the run times of steps, so whether a journal fits does not depend on timing.
+-- A small index has a hash of the name of each step in the full pages. It shows that a step is new without reading those pages.
+--
+-- Open concurrent waits (see queue/lib/steps/open_calls) have a page of their own, and do not count towards the journal's limits.
+-- The run times of steps do not count either, so whether a journal fits does not depend on timing.
 -- Replies:
 --   JOURNAL_FULL unit:text limit: refused: the job would have more than this many steps, signals or bytes
 local Limits = require("limits")
@@ -19,9 +21,9 @@ local JournalPages = {}
 
 local page_bytes = 512
 
--- The journal of a job, as a table for the functions below:
+-- Reads the last page of a job's journal, and returns the table that the functions below take as `journal`:
 --   last         the text of the last page
---   full         counts what is in the full pages
+--   full         the totals of the full pages: pages, steps, signals and bytes
 --   text, pages  the whole text and the full pages, once JournalPages.text_of has read them
 --   index        the parts of the index that were read, by number
 --   changed      the full pages that JournalPages.save must write, by number
@@ -37,22 +39,23 @@ function JournalPages.open(queue, id)
   return journal
 end
 
--- Whether the job has ever waited for several calls at once.
+-- Returns whether the job has ever had several sleeps or waits open at once.
 function JournalPages.has_concurrent_waits(journal)
   return journal.full.is_marked
 end
 
--- The open calls of such a job, with their header.
+-- Returns the text of the open and dropped calls, with their header, for a job with concurrent waits.
 function JournalPages.open_text_of(journal)
   return journal.open_text or redis.call("HGET", journal.queue.messages, Record.page_field(journal.id, Record.open_page))
 end
 
--- JournalPages.save writes the change.
+-- Replaces that text, and marks the job as having concurrent waits. JournalPages.save writes the change.
 function JournalPages.replace_open_text(journal, text)
   journal.open_text, journal.full.is_marked = text, true
 end
 
--- The whole text, as it is stored.
+-- Returns the journal's whole text, which is read from Redis once. Entries that were added since then, or not yet saved, are
+-- missing.
 function JournalPages.text_of(journal)
   if not journal.text then
     local text, pages = Journal.read(journal.queue.messages, journal.id)
@@ -61,7 +64,7 @@ function JournalPages.text_of(journal)
   return journal.text
 end
 
--- Returns the part of the index to which a step belongs, which is read only once, and the step's mark in it.
+-- Returns the part of the index that covers a step's name, and the short hash that marks the step in it. Each part is read once.
 local function index_of(journal, name)
   local hash = redis.sha1hex(name)
   local number = 1 + tonumber(string.sub(hash, 1, 1), 16) % Record.index_pages
@@ -72,6 +75,7 @@ local function index_of(journal, name)
   return journal.index[number], string.sub(hash, 2, 6) .. " "
 end
 
+-- Returns the entry of the named step, if any. It reads the full pages only if the index has the name's hash.
 function JournalPages.find_step(journal, name)
   local entry = JournalEntry.find(journal.last, JournalEntry.step_section, name)
   if entry or journal.full.pages == 0 then
@@ -102,7 +106,7 @@ function JournalPages.add_entries(journal, section, entries)
     unit, count_max = "signals", Limits.signals_max
   end
   local room = count_max - journal.full[unit] - #entries
-  -- A page has fewer entries than bytes, so they are counted only near the limit.
+  -- A page has fewer entries than bytes. So its entries need counting only if its length in bytes exceeds the room.
   if #journal.last > room then -- rare
     if #JournalEntry.entries_in(journal.last, section) > room then
       return { JOURNAL_FULL, unit, count_max }
@@ -111,7 +115,8 @@ function JournalPages.add_entries(journal, section, entries)
   return JournalPages.append_text(journal, table.concat(entries))
 end
 
--- Replaces the entry of a step that was added or found; an empty text removes the step. JournalPages.save writes the change.
+-- Replaces a step's entry `stored` with `entry`, or removes the step if `entry` is empty. The caller must have added or found
+-- `stored` through this `journal`, so that its page is loaded. JournalPages.save writes the change.
 function JournalPages.replace_step(journal, stored, entry)
   local new_last = JournalEntry.with_entry_replaced(journal.last, stored, entry)
   if new_last then
@@ -133,7 +138,7 @@ function JournalPages.replace_step(journal, stored, entry)
   end
 end
 
--- Returns a page without the sleeps and waits that have not ended, and appends these to `taken`.
+-- Returns a page without its unfinished sleeps and waits, and appends their entries to `taken`.
 local function without_open_steps(page, taken)
   if not JournalEntry.has_state(page, "sleeping") and not JournalEntry.has_state(page, "waiting") then
     return page
@@ -147,7 +152,8 @@ local function without_open_steps(page, taken)
   return table.concat(kept)
 end
 
--- Removes the sleeps and waits that have not ended from the steps, and returns their text. JournalPages.save writes the change.
+-- Takes the unfinished sleeps and waits out of the steps, and returns their text. This is called when a job first has concurrent
+-- waits, which are stored separately. JournalPages.save writes the change.
 function JournalPages.take_open_steps(journal)
   local full, taken = journal.full, {}
   JournalPages.text_of(journal) -- reads the pages
@@ -164,11 +170,12 @@ function JournalPages.take_open_steps(journal)
   return table.concat(taken)
 end
 
--- Adds a step, or replaces its open entry `stored`. A step that concludes moves to the end. Returns a refusal if it does not fit.
+-- Adds a step's entry, replacing its unfinished entry `stored` if there is one. With `concludes`, the step has its final outcome
+-- and moves to the end of the journal. Returns a refusal if the entry does not fit.
 function JournalPages.put_step(journal, stored, entry, concludes)
   if stored and not concludes then
     JournalPages.replace_step(journal, stored, entry)
-    -- Adding nothing checks the limits.
+    -- The new entry may be longer. Adding an empty list checks the limits.
     return JournalPages.add_entries(journal, JournalEntry.step_section, {})
   end
   if stored then
@@ -177,7 +184,8 @@ function JournalPages.put_step(journal, stored, entry, concludes)
   return JournalPages.add_entries(journal, JournalEntry.step_section, { entry })
 end
 
--- The entry to add for the result of a step; nil if its `stored` entry stays. One that waits for its next attempt is removed.
+-- Returns the entry that the caller should add for a step's result. `stored` is the step's existing entry, if any. If that entry
+-- awaits a retry, it is removed. Any other existing entry stays, and the function returns nil.
 function JournalPages.result_entry(journal, stored, name, result, run_ms, is_nested)
   if not stored then
     return JournalEntry.build_step(name, "done", journal.queue.now_ms, run_ms, result, is_nested)
@@ -228,7 +236,7 @@ local function fill_pages(journal)
     full.bytes = full.bytes + #page
     redis.call("HSET", messages, Record.page_field(id, full.pages), page)
   end
-  -- Only a journal without full pages has errors in its last page, so this replaces none.
+  -- This overwrites no errors, because only a journal without full pages has its errors in the last page.
   if errors ~= "" then
     redis.call("HSET", messages, Record.page_field(id, Record.errors_page), errors)
   end
@@ -246,7 +254,7 @@ function JournalPages.save(journal)
   if journal.open_text then
     is_open_page_new = redis.call("HSET", messages, Record.page_field(id, Record.open_page), journal.open_text) == 1
   end
-  -- Readers find the open page by `full.is_marked`, which fill_pages stores.
+  -- A new page of open calls also needs fill_pages, which stores the flag `full.is_marked` by which readers find that page.
   if is_open_page_new or #journal.last > page_bytes then -- rare
     fill_pages(journal)
   end

@@ -1,11 +1,14 @@
--- The sleeps and waits of a job with concurrent waits: one that has ever waited for several calls at once. Redis stores that fact
--- as `is_marked`. Such a job keeps its open calls apart from its steps (see queue/lib/steps/journal_entry). A call becomes a step
--- when it ends, so the steps have the order of their outcomes.
+-- Stores the sleeps and waits of a job that awaits several at once, for example in `asyncio.gather`.
 --
--- Each suspension names all open calls. A stored call that it leaves out is dropped, and neither wakes the job nor ends. It keeps
--- its times while there is room, because its branch may only have been late.
+-- A "call" is one sleep or one wait for a signal, and is "open" until it ends. Once a job has waited for several calls at once,
+-- its journal is flagged `is_marked`, and keeps open calls apart from the steps (see queue/lib/steps/journal_entry). A call
+-- becomes a step when it ends, so the steps are in the order of their outcomes, and every replay sees that order.
 --
--- A call is a table with its `entry`, and the `name`, `state`, `at_ms`, `until_ms` and `signals` in that.
+-- Each time the worker suspends the job, it names all open calls. A stored call that it omits is "dropped": it no longer wakes
+-- the job, and does not end. Its times are kept while there is room, because its branch of the job may only have been slow to
+-- reach it.
+--
+-- In Lua, a call is a table with its journal `entry`, and the `name`, `state`, `at_ms`, `until_ms` and `signals` parsed from it.
 -- Replies:
 --   JOURNAL_FULL unit:text limit: refused: the open calls would have more than this many bytes
 local Limits = require("limits")
@@ -16,7 +19,7 @@ local OpenCalls = {}
 
 local dropped_bytes_max = 8192
 
--- Returns the open calls in call order, and its dropped calls, latest first.
+-- Returns the open calls in the order in which the job made them, and the dropped calls, most recently dropped first.
 function OpenCalls.read(journal)
   local calls, dropped = {}, {}
   for _, call in ipairs(JournalEntry.parse_calls(JournalPages.open_text_of(journal))) do
@@ -26,8 +29,8 @@ function OpenCalls.read(journal)
   return calls, dropped
 end
 
--- `suspended_ms`: when the delivery began that is suspended for exactly these calls, or 0. Returns a refusal if they do not fit.
--- JournalPages.save writes them.
+-- Replaces the open and dropped calls, or returns a refusal if the open calls do not fit. JournalPages.save writes the change. If
+-- the job is being suspended for exactly these calls, `suspended_ms` is the start of its delivery. Otherwise it is 0.
 function OpenCalls.set(journal, calls, dropped, suspended_ms)
   local entries = { JournalEntry.calls_header(suspended_ms) }
   local bytes = 0
@@ -49,8 +52,11 @@ function OpenCalls.set(journal, calls, dropped, suspended_ms)
   JournalPages.replace_open_text(journal, table.concat(entries))
 end
 
--- Matches the calls of a request, each a list of name, state, duration_ms or false, signals and is_nested, with the stored ones.
--- Returns the open calls and the dropped ones; or nil, nil and the entry of a name that has ended or is of another kind.
+-- Matches the calls in a request with the stored calls, so that a known call keeps its times. Each requested call is a list of
+-- name, state, duration_ms (or false), signals and is_nested.
+--
+-- Returns the new lists of open and dropped calls. If a name belongs to an existing step, or to an open call of another kind,
+-- returns nil, nil and that entry instead.
 function OpenCalls.register(journal, requested, stored, dropped_before, eager_timeouts)
   local now_ms = journal.queue.now_ms
   local known_lists = { stored, dropped_before }
@@ -74,7 +80,7 @@ function OpenCalls.register(journal, requested, stored, dropped_before, eager_ti
       local entry = JournalEntry.build_step(name, state, now_ms, 0, signals, is_nested)
       call = JournalEntry.parse_calls(entry)[1]
     end
-    -- By default, the timeout of a wait starts when the calls before it have ended.
+    -- A sleep starts at once. Without `eager_timeouts`, a wait's timeout starts only when the calls before it have ended.
     if duration_ms and call.until_ms == 0 and (state == "sleeping" or position == 1 or eager_timeouts) then
       call.until_ms = now_ms + duration_ms
       call.entry = JournalEntry.with_until(call.entry, call.until_ms)
@@ -93,7 +99,7 @@ function OpenCalls.register(journal, requested, stored, dropped_before, eager_ti
   return calls, dropped
 end
 
--- When each signal in a text was sent, by name. A fraction keeps the order of those within one millisecond.
+-- Returns a map from each signal's name to the time at which it was sent. A fraction orders the signals of one millisecond.
 local function signal_times(text)
   local sent_at = {}
   for position, signal in ipairs(JournalEntry.entries_in(text, JournalEntry.signal_section)) do
@@ -103,7 +109,8 @@ local function signal_times(text)
   return sent_at
 end
 
--- Returns when a call is ready, which is the later of its start and its event, and the state in which it then ends.
+-- Returns when a call is ready to end, and the state in which it then ends. A wait whose signal came early is ready at its own
+-- start. A wait with neither a signal nor a timeout gets math.huge.
 local function ready_time(call, sent_at)
   local ends_at = call.until_ms > 0 and call.until_ms or math.huge
   if call.state == "sleeping" then
@@ -113,15 +120,15 @@ local function ready_time(call, sent_at)
   for name in JournalEntry.awaited_signals(call) do
     first_at = math.min(first_at, sent_at[name] or math.huge)
   end
-  -- A signal in the millisecond of the timeout wins, whatever its fraction.
+  -- A signal that arrives in the same millisecond as the timeout wins, whatever its fraction.
   if first_at < ends_at + 1 then
     return math.max(call.at_ms, first_at), "received"
   end
   return ends_at, "timed_out"
 end
 
--- Returns when the first of the calls is ready, its position, and the state in which it ends. Ties go by call order. `text` has
--- the job's signals. A wait with the name `preferred` is first if it has its signal.
+-- Finds the call that is ready first, and returns that time, the call's position and the state in which it ends. In a tie, the
+-- earlier call wins. The wait named `preferred` always wins if it has its signal. `text` is journal text with the job's signals.
 function OpenCalls.first_ready(calls, text, preferred)
   local sent_at = signal_times(text)
   local first_at = math.huge
@@ -137,7 +144,8 @@ function OpenCalls.first_ready(calls, text, preferred)
   return math.floor(first_at), first_position, first_state
 end
 
--- Makes an open call the last step. Returns its entry, or nil and a refusal. JournalPages.save writes the change.
+-- Ends the open call at `position`, and appends it to the steps. Returns its entry, or nil and a refusal. JournalPages.save
+-- writes the change.
 function OpenCalls.conclude(journal, calls, dropped, position, state)
   local call = table.remove(calls, position)
   local entry = JournalPages.find_step(journal, call.name)

@@ -1,5 +1,7 @@
--- What a new signal does to the waits in a job's journal. `journal` is the result of JournalPages.open. These functions write
--- nothing to Redis: JournalPages.save writes their changes.
+-- Finds and ends the waits in a job's journal when queue.signal sends the job a signal. A job that has ever waited for several
+-- things at once has "concurrent waits", which it stores as open calls instead of steps (see queue/lib/steps/open_calls).
+--
+-- `journal` comes from JournalPages.open. These functions write nothing to Redis, so the caller must call JournalPages.save.
 local Limits = require("limits")
 local JournalEntry = require("queue.lib.steps.journal_entry")
 local JournalPages = require("queue.lib.steps.journal_pages")
@@ -8,7 +10,8 @@ local Record = require("queue.lib.storage.record")
 
 local Signals = {}
 
--- The first of `base_name #1`, `base_name #2` and so on that no signal in the text has; nil if all are taken.
+-- Returns the first of the names `base_name #1`, `base_name #2` and so on that no signal in the text has, or nil if all are
+-- taken.
 function Signals.first_free_name(text, base_name)
   local is_taken = {}
   for _, signal in ipairs(JournalEntry.entries_in(text, JournalEntry.signal_section)) do
@@ -23,7 +26,7 @@ function Signals.first_free_name(text, base_name)
   end
 end
 
--- The entries that can be waits: the steps, and the open calls of a job with concurrent waits.
+-- Returns all entries that can be waits: the steps, and the open calls of a job with concurrent waits.
 function Signals.steps_and_open_calls(journal)
   local text = JournalPages.text_of(journal)
   local entries = JournalEntry.entries_in(text, JournalEntry.step_section)
@@ -54,14 +57,15 @@ function Signals.find_waits(entries, name, now_ms)
   return open_waits, has_timed_out
 end
 
--- For a job without concurrent waits: ends each of these waits.
+-- Ends each of these waits as received. This is only for a job without concurrent waits.
 function Signals.mark_received(journal, waits)
   for _, wait in ipairs(waits) do
     JournalPages.set_step_state(journal, wait, "received")
   end
 end
 
--- For a job with concurrent waits: whether it has had no run and no outcome since it was suspended for its open calls.
+-- Returns whether a job with concurrent waits is still suspended for exactly its stored open calls. That is no longer so once it
+-- has been delivered again, a call has ended, or its children have woken it. `entries` comes from Signals.steps_and_open_calls.
 function Signals.is_still_suspended(journal, entries)
   local queue, id = journal.queue, journal.id
   local suspended_ms = JournalEntry.stored_ms_of(JournalPages.open_text_of(journal))
@@ -78,8 +82,8 @@ function Signals.is_still_suspended(journal, entries)
   return true
 end
 
--- For such a job that is still suspended: ends the open call that is ready first. That may be an overdue sleep instead of the
--- wait for the new `signal`. If the journal is full, the call stays open, and queue.suspend reports that to the job.
+-- Ends the open call that is ready first, in a job that is still suspended. That call may be an overdue sleep instead of the wait
+-- for the new `signal`. If the journal is full, the call stays open, and queue.suspend later reports the error to the job.
 function Signals.end_first_ready_call(journal, signal)
   local calls, dropped = OpenCalls.read(journal)
   local _, position, state = OpenCalls.first_ready(calls, JournalPages.text_of(journal) .. signal)

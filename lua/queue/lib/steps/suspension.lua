@@ -1,14 +1,17 @@
--- Stores the sleeps and waits of a call of queue.suspend, and finds out whether the job must be suspended for them.
+-- Decides whether a job must be suspended, and stores its sleeps and waits. A worker calls queue.suspend when a job reaches a
+-- sleep, or must wait for a signal, a step's retry or children. If that wait is already over, the job continues instead.
 --
--- A `request` has that script's arguments `name`, `state`, `signals`, `others`, `prefer` and `eager_timeouts`, and also:
---   duration_ms  a number, or nil
---   is_nested    the step runs inside another step
---   is_pause     the step is a sleep or a wait, and not a retry or a step with children
+-- `journal` comes from JournalPages.open. A `request` has the script's arguments `name`, `state`, `signals`, `others`, `prefer`
+-- and `eager_timeouts`, and also:
+--   duration_ms  the length of the sleep or timeout, or the time until children are checked. It may be nil
+--   is_nested    whether the step runs inside another step
+--   is_pause     true for a sleep or a wait for a signal, and false for a retry or a step with children
 --   delivered    the record of the job's delivery
--- Each await_ function returns a verdict with one of these actions:
---   continue  the job goes on with the step's `entry`, and the `signal` that it has received, if any
---   suspend   the job is suspended until `due_at`; `entry` is that of the open step
---   refuse    nothing was stored; `refusal` is the reply
+--
+-- Each await_ function returns a verdict, which is a table whose `action` is one of these:
+--   continue  the job goes on, with the step's `entry` and the `signal` that it has received, if any
+--   suspend   the job is suspended until `due_at`, and `entry` is the unfinished step
+--   refuse    nothing was stored, and `refusal` is the script's reply
 local Memory = require("lib.memory")
 local Limits = require("limits")
 local JournalEntry = require("queue.lib.steps.journal_entry")
@@ -30,7 +33,7 @@ local function save(journal)
   JournalPages.save(journal)
 end
 
--- Another script has stored such a step, so this writes nothing.
+-- Handles a step that waits for its next attempt or its children. Another script has stored the step, so this writes nothing.
 function Suspension.await_retry_or_children(journal, request)
   local now_ms = journal.queue.now_ms
   local entry = JournalEntry.find(JournalPages.text_of(journal), JournalEntry.step_section, request.name)
@@ -47,7 +50,8 @@ function Suspension.await_retry_or_children(journal, request)
   return { action = "suspend", entry = entry, due_at = until_ms }
 end
 
--- A sleep or a wait of a job without concurrent waits. Its entry never moves, because workers before 0.9.0 depend on its position.
+-- Handles a sleep or a wait of a job without concurrent waits. The entry keeps its position in the journal when it ends, because
+-- workers before 0.9.0 depend on that.
 function Suspension.await_single_call(journal, request)
   local now_ms, text = journal.queue.now_ms, JournalPages.text_of(journal)
   local entry = JournalEntry.find(text, JournalEntry.step_section, request.name)
@@ -64,7 +68,7 @@ function Suspension.await_single_call(journal, request)
   if state ~= request.state then
     return continue_with(journal, entry)
   end
-  -- Only a new wait searches for its signal. One that comes during the wait ends it in queue.signal.
+  -- Only a new wait must search for its signal. If the signal arrives later, queue.signal ends the wait itself.
   local signal = is_new and state == "waiting" and JournalEntry.signal_of(text, entry)
   local due_at = until_ms > 0 and until_ms or math.huge
   local end_state
@@ -84,7 +88,7 @@ function Suspension.await_single_call(journal, request)
   return { action = "suspend", entry = entry, due_at = due_at }
 end
 
--- The sleeps and waits that are open after this request, in the form for OpenCalls.register.
+-- Returns the sleeps and waits that are open after this request, in the form that OpenCalls.register takes.
 local function requested_calls(request, stored, is_partial)
   local requested = request.others ~= "" and cmsgpack.unpack(request.others) or {}
   if request.is_pause then
@@ -103,8 +107,9 @@ end
 -- Stores all sleeps and waits of the request, and ends the first that is ready.
 local function await_open_calls(journal, request)
   local now_ms = journal.queue.now_ms
-  -- A worker before 0.9.0 names only the first of concurrent waits, so the stored ones stay open. It may hide new calls, which a
-  -- newer worker must start, so its suspensions are short.
+  -- A request is partial if it comes from a worker before 0.9.0, which names only the first of its concurrent waits. The stored
+  -- calls then stay open. Such a worker may also omit new calls, so the suspension is kept short to let a newer worker start
+  -- them.
   local is_partial = request.is_pause and request.others == ""
   local stored, dropped_before
   if JournalPages.has_concurrent_waits(journal) then
@@ -135,13 +140,15 @@ local function await_open_calls(journal, request)
   end
   save(journal)
   if is_partial and position > 1 then
-    -- The worker has not named the call that ended. The next run replays its outcome.
+    -- The call that ended is not the one that the worker named. The job is due again at once, and its next run replays the
+    -- outcome.
     return { action = "suspend", entry = entry, due_at = now_ms }
   end
   return continue_with(journal, ended_entry)
 end
 
--- Any step of a job with concurrent waits (see queue/lib/steps/open_calls).
+-- Handles any kind of step for a job with concurrent waits (see queue/lib/steps/open_calls). The job is suspended only if neither
+-- this step nor any open call is ready, and only until the earliest of them is due.
 function Suspension.await_concurrent_calls(journal, request)
   if request.is_pause then
     return await_open_calls(journal, request)

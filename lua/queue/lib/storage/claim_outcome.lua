@@ -1,9 +1,11 @@
--- What queue.claim keeps for a retry. Unlike other outcomes it is not the reply, which has the payloads. It is stored as a list:
---   unexamined        as in the reply; layout 4 has the reply code here
---   more              as in the reply
---   claimed_until     the end of the claim, as digits. Each retry extends the claim
---   first_claimed_at  the time of the first call, as digits
---   ids               the rest of the list: the messages that the first call claimed
+-- The outcome that queue.claim stores, so that a retry of the request claims the same dead letters (see lib/idempotency).
+--
+-- Most scripts store their reply, but this script's reply contains payloads. It stores this list instead:
+--   unexamined        how many of the requested ids the call did not reach. Data layout 4 has the reply code here
+--   more              whether further dead letters exist, as in the reply
+--   claimed_until     when the claim ends, as a string of digits. Each retry extends the claim
+--   first_claimed_at  the time of the first call, as a string of digits
+--   ids               the rest of the list: the ids of the messages that the first call claimed
 local ClaimOutcome = {}
 
 local ids_at = 5

@@ -1,7 +1,10 @@
--- Removes the ids of removed messages from the middle of the list of ready ones, which a queue without consumers never reaches.
+-- Drops the ids of removed messages from the middle of the list `ready`. queue.process_due calls this when nothing else is due.
 --
--- The Redis user of a node may have no command that edits the middle of a list. So the front of the list is popped, and the ids
--- that stay are pushed back in the same call. That limits how many ready messages can stand before the removed ones.
+-- When a ready message is cancelled or expires, its id stays in the list and gets a tombstone (see Message.add_tombstone).
+-- Consumers drop such ids when they reach them, so they would pile up in a queue that has no consumers.
+--
+-- A node's Redis user may not be allowed any command that edits the middle of a list. So this module pops the front of the list,
+-- and pushes the remaining ids back in the same call. To bound that work, it skips a list with too many ready messages.
 local Flow = require("queue.lib.storage.flow")
 local Queue = require("queue.lib.storage.queue")
 local Record = require("queue.lib.storage.record")
@@ -10,17 +13,18 @@ local Compaction = {}
 
 local compaction_page, compaction_ready_max = 1000, 10000
 
--- Pops a page, and appends the ids that stay to `staying`. Returns how many it has dropped; nothing if the list is empty.
+-- Pops one page of ids, drops those that have tombstones, and appends the others to `staying`. Returns the number of dropped ids,
+-- or nil if the list is empty.
 local function pop_page(queue, staying)
   local ids = redis.call("LPOP", queue.ready, compaction_page)
   if not ids then
     return
   end
   local tombstones, left, cleared, dropped = redis.call("HMGET", queue.removed, unpack(ids)), {}, {}, 0
-  -- The ids of ready messages that a redrive has claimed keep their places (see queue.claim).
+  -- A ready message that a redrive has claimed has a tombstone too, but its id keeps its position (see queue.claim).
   local may_have_claims = redis.call("HEXISTS", queue.flow, Flow.sent_here_field) == 1 and redis.call("EXISTS", queue.delayed) == 1
   for at, id in ipairs(ids) do
-    -- If a message was published again under the same id, the removed one comes first.
+    -- An id that was removed and published again is in the list twice. The tombstone belongs to the first occurrence.
     local count = tombstones[at] and (left[id] or tonumber(tombstones[at])) or 0
     local reason = count ~= 0 and may_have_claims and redis.call("HGET", queue.messages, Record.reason_field .. id)
     if count == 0 or reason and Record.claimed_until(reason) > 0 then
@@ -42,8 +46,10 @@ local function pop_page(queue, staying)
   return dropped
 end
 
--- Compacts a list that is mostly removed ids. A call drops at least as many ids as it pushes back, so each removal costs O(1).
--- During a pause, an export relies on the positions in the list. Returns whether to call again.
+-- Compacts the list if most of its ids belong to removed messages. Returns whether the caller should call again.
+--
+-- A call pops until it has dropped as many ids as it must push back, so the amortized cost of a removal is O(1). A paused queue
+-- is left alone, because an export relies on the positions in its list.
 function Compaction.compact(queue)
   local removed = queue.packed_settings and tonumber(redis.call("HGET", queue.removed, Queue.tombstone_total_field))
   local ready = removed and redis.call("LLEN", queue.ready) - removed

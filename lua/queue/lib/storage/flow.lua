@@ -1,14 +1,15 @@
--- The fields of a queue's hash `flow` that several files use. Those of its rates are in queue/lib/storage/rate, and the time
--- of its last use is in queue/lib/delivery/subscription.
+-- Names the shared fields of the hash `flow`, which holds a queue's counters and other small state. Further fields belong to
+-- queue/lib/storage/rate, queue/lib/delivery/key_slots and queue/lib/delivery/subscription.
 local Flow = {}
 
 -- How many messages have expired, and how many were dropped to make room.
 Flow.expired_field, Flow.dropped_field = "expired", "dropped"
--- See queue/lib/storage/last_errors.
+-- The queue's most recent errors (see queue/lib/storage/last_errors).
 Flow.errors_field = "errors"
--- A counter that numbers the members of `ordering_queue`, and the revisions of wind-downs.
-Flow.places_field = "places"
--- Exists once the queue has received a dead letter of another topic.
+-- A counter that gives sequence numbers to the members of `ordering_queue`. It also numbers the revisions of wind-downs (see
+-- queue/lib/jobs/wind_down).
+Flow.sequence_field = "places"
+-- A flag that is set once the queue has received a dead letter from another topic.
 Flow.sent_here_field = "sent_here"
 
 return Flow

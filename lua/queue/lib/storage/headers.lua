@@ -1,10 +1,13 @@
--- The headers that scripts read and add. Headers are a JSON object as nodes encode it, without white space. It is never decoded,
+-- Reads and adds the few message headers that scripts use.
+--
+-- Nodes encode a message's headers as a JSON object without white space. This module searches that text and never decodes it,
 -- because encoding it again would change it.
 local Record = require("queue.lib.storage.record")
 
 local Headers = {}
 
--- The value of a header, if it is a name. `header` is a pattern. JSON escapes only quotes and backslashes in a name.
+-- Returns the value of a header that holds a name, such as a job id, or nil if it is missing. `header` is a Lua pattern. A name
+-- has no control characters, so only quotes and backslashes need unescaping.
 local function name_in(headers, header)
   local masked = string.gsub(headers, '\\(["\\])', { ['"'] = "\1", ["\\"] = "\2" })
   local name = string.match(masked, '"' .. header .. '":"([^"\\]+)"')
@@ -20,7 +23,7 @@ function Headers.with_cleanup_origin(record, job_id, cause)
   return Record.with_headers(record, '"cleanup-of":"' .. escaped_id .. '","cleanup-cause":"' .. cause .. '"')
 end
 
--- The id of the job that released this cleanup, and how that job ended; nil for any other message.
+-- Returns the id of the job that released this cleanup, and how that job ended. Returns nil if the message is not a cleanup.
 function Headers.cleanup_origin(headers)
   local cause = string.match(headers, '"cleanup%-cause":"(%l+)"')
   return cause and name_in(headers, "cleanup%-of"), cause
@@ -30,7 +33,8 @@ function Headers.has_dead_topic(headers)
   return string.find(headers, '"dead-topic":', 1, true) ~= nil
 end
 
--- A dead letter that another topic sent here has the reason in its headers (simpul_server/queue/dead_letters/letters.py).
+-- Returns whether a message is a dead letter that another topic sent here. The node that moves a dead letter adds this header
+-- (simpul_server/queue/dead_letters/letters.py).
 function Headers.was_sent_here(record)
   return string.find(Record.headers_of(record), '"dead-reason":', 1, true) ~= nil
 end

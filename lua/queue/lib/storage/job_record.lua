@@ -1,40 +1,43 @@
--- The record of a job, in its job_field (see queue/lib/storage/record). No other Lua file changes one. It is packed, by name, and
--- has only the values that apply:
---   keep_ms               how long it is kept after its end, in place of the topic's setting
---   state, finished_ms    how and when it ended
---   is_cancelled          it was cancelled in flight, and has not ended yet
---   is_journal_dropped    see queue.drop_journals
---   has_stream            it has emitted (see queue.emit). Earlier scripts ignore this, and keep it
---   lacks_output          it has run before it came here without a stream, so its stream begins with a gap
---   group                 its group for `coalesce`
---   batch, stem           the name of its batch, and what distinguishes that from earlier batches of the name
---   is_counted            the batch knows of its end
--- Parents and children (see queue/lib/steps/children):
---   children              the checks of its open steps, as a set
---   lent_to               the message that last got its place in a full topic
---   own_keep_ms           a child's keep_ms, which applies once its parent has released it
--- Sagas (see queue/lib/jobs/cleanup and queue/lib/jobs/wind_down):
---   has_cleanups          its journal may hold cleanups
---   had_cleanups          it had cleanups before a restart, so queue.rerun skips it
---   in_saga               its parent was in a saga. A job that has cleanups is in one without this mark
---   cleanup_of            of a released cleanup: the id of its job
---   is_awaited            of a released cleanup: its job's parent waits for it
---   is_undone             a job above it was undone, restarted or rerun, so no redrive may run it
---   is_superseded         a job above it was restarted, so no redrive may run it. A child with this mark has passed it on
---   has_dead_descendants  it is kept like a dead letter, so that a later wind-down finds them. Its own dead cleanup counts, too
+-- The job record: what a job stores in addition to its message. No other Lua file changes a job record.
 --
--- A transition changes the table `job`, which comes from JobRecord.read, and stores it.
+-- The record is a MessagePack map in the message's job_field (see queue/lib/storage/record). It has only the values that apply:
+--   keep_ms               how long the job is kept after it ends. It overrides the topic's setting
+--   state, finished_ms    how and when the job ended
+--   is_cancelled          the job was cancelled while in flight, and has not ended yet
+--   is_journal_dropped    queue.drop_journals has deleted the job's journal to free memory
+--   has_stream            the job has emitted output (see queue.emit). Older scripts ignore this flag, and preserve it
+--   lacks_output          the job ran before it was moved here without its stream, so its new stream begins with a gap
+--   group                 the job's coalescing group (see queue/lib/publishing/coalescing)
+--   batch, stem           the name of the job's batch, and a value that distinguishes it from earlier batches of that name
+--   is_counted            the job's end has been reported to its batch
+-- For parent and child jobs (see queue/lib/steps/children):
+--   children              a set with the name of a check for each step that awaits children (see queue/lib/steps/child_checks)
+--   lent_to               the id of the last message that borrowed this job's room in a full topic
+--   own_keep_ms           a child's requested keep_ms, which applies once its parent no longer needs it
+-- For sagas, which are jobs with cleanups and their descendants (see queue/lib/jobs/cleanup and queue/lib/jobs/wind_down):
+--   has_cleanups          the job's journal may hold cleanups
+--   had_cleanups          the job had cleanups before it was restarted, so queue.rerun skips it
+--   in_saga               the job's parent was in a saga. A job with cleanups is in a saga even without this flag
+--   cleanup_of            for a cleanup: the id of the job that released it
+--   is_awaited            for a cleanup: the parent of the job that released it waits for it
+--   is_undone             an ancestor was undone, restarted or rerun, so a redrive must not run this job
+--   is_superseded         an ancestor was restarted, so a redrive must not run this job. A child with this flag has already
+--                         passed it on to its descendants
+--   has_dead_descendants  a descendant or a cleanup of the job may be dead. The job is kept as long as a dead letter, so
+--                         that a later wind-down can find them through it
+--
+-- The functions that update a record take the table `job` from JobRecord.read. They change that table and write it to Redis.
 local Limits = require("limits")
 local Record = require("queue.lib.storage.record")
 
 local JobRecord = {}
 
--- `packed`: the value of job_field, or false.
+-- Decodes a value of job_field. Returns an empty table if `packed` is false.
 function JobRecord.parse(packed)
   return packed and cmsgpack.unpack(packed) or {}
 end
 
--- An empty table if the message has no such record.
+-- Returns a message's job record, or an empty table if it has none.
 function JobRecord.read(messages, id)
   local packed = redis.call("HGET", messages, Record.job_field .. id)
   return packed and cmsgpack.unpack(packed) or {}
@@ -44,14 +47,14 @@ function JobRecord.is_in_saga(job)
   return job.in_saga or job.has_cleanups
 end
 
--- For this module only.
+-- Writes a record. It is private, so that every kind of change has a named function below.
 local function save_job(messages, id, job)
   redis.call("HSET", messages, Record.job_field .. id, cmsgpack.pack(job))
 end
 
 -- New jobs
 
--- `options`: see queue/lib/publishing/options.
+-- Creates the record of a published job from its `options` (see queue/lib/publishing/options).
 function JobRecord.create(messages, id, options)
   save_job(messages, id, { keep_ms = options.keep_ms, batch = options.batch, stem = options.stem })
 end
@@ -64,7 +67,7 @@ function JobRecord.create_cleanup(messages, id, keep_ms, job_id, is_awaited)
   save_job(messages, id, { keep_ms = keep_ms, cleanup_of = job_id, is_awaited = is_awaited })
 end
 
--- A job of a saga returns from a dead-letter topic.
+-- Creates the record of a saga's job that a redrive brings back from a dead-letter topic.
 function JobRecord.create_returned(messages, id, keep_ms)
   save_job(messages, id, { keep_ms = keep_ms, in_saga = true })
 end
@@ -73,7 +76,7 @@ function JobRecord.create_imported(messages, id, exported)
   save_job(messages, id, exported)
 end
 
--- The record of a new child, which join_children stores.
+-- Returns the record of a new child without writing it. JobRecord.join_children writes it.
 function JobRecord.new_child(own_keep_ms, in_saga)
   return { own_keep_ms = own_keep_ms, in_saga = in_saga or nil }
 end
@@ -90,7 +93,8 @@ function JobRecord.mark_cancelling(messages, id, job)
   save_job(messages, id, job)
 end
 
--- Stores only the record of a dead letter, because any other is finished or deleted next.
+-- Notes that the job's end was reported to its batch. It writes the record only for a dead letter (`is_buried`), because the
+-- caller is about to rewrite or delete any other job's record.
 function JobRecord.mark_counted(messages, id, job, is_buried)
   job.is_counted = true
   if is_buried then
@@ -98,15 +102,16 @@ function JobRecord.mark_counted(messages, id, job, is_buried)
   end
 end
 
--- Stores the result in the same command.
+-- Stores how the job ended, together with its result.
 function JobRecord.mark_finished(messages, id, job, state, now_ms, result)
   job.state, job.finished_ms, job.is_cancelled = state, now_ms, nil
   redis.call("HSET", messages, Record.job_field .. id, cmsgpack.pack(job), Record.result_field .. id, result)
 end
 
--- Deletes the result. `is_counted` stays, so that its batch counts the job once.
+-- Clears the job's end and result, so that it can run again. `is_counted` stays set, so that its batch does not count it twice.
 function JobRecord.mark_unfinished(messages, id, job)
-  job.state, job.finished_ms, job.is_cancelled = nil, nil, false -- an empty table would be packed as an array
+  -- The value false keeps the table from being empty, which cmsgpack would encode as an array.
+  job.state, job.finished_ms, job.is_cancelled = nil, nil, false
   save_job(messages, id, job)
   redis.call("HDEL", messages, Record.result_field .. id)
 end
@@ -128,7 +133,8 @@ end
 
 function JobRecord.mark_restarted(messages, id, job)
   job.had_cleanups = job.has_cleanups or job.had_cleanups
-  job.children, job.has_cleanups, job.lent_to = nil, false, nil -- an empty table would be packed as an array
+  -- The value false keeps the table from being empty, as in JobRecord.mark_unfinished.
+  job.children, job.has_cleanups, job.lent_to = nil, false, nil
   save_job(messages, id, job)
 end
 
@@ -147,11 +153,12 @@ function JobRecord.forget_children(messages, id, job, checks)
   save_job(messages, id, job)
 end
 
-function JobRecord.mark_place_lent(messages, id, job, borrower_id)
+function JobRecord.mark_room_lent(messages, id, job, borrower_id)
   job.lent_to = borrower_id
   save_job(messages, id, job)
 end
 
+-- Adds a child to its step's batch. The child gets the longest keep_ms, so that its result lasts until the parent has read it.
 function JobRecord.join_children(messages, id, job, batch_name, batch_stem)
   job.batch, job.stem, job.is_counted, job.keep_ms = batch_name, batch_stem, nil, Limits.keep_finished_ms_max
   save_job(messages, id, job)
@@ -164,13 +171,13 @@ function JobRecord.mark_has_cleanups(messages, id, job)
   save_job(messages, id, job)
 end
 
--- For a message that was imported or moved here.
+-- Restores the saga fields of a message that was imported, or moved here from another topic.
 function JobRecord.restore_saga_marks(messages, id, job, cleanup_of, has_cleanups, has_children)
   job.cleanup_of, job.has_cleanups, job.children = cleanup_of, has_cleanups or nil, job.children or has_children and {} or nil
   save_job(messages, id, job)
 end
 
--- The wind-down of its parent has reached a child.
+-- Marks a child that its parent's wind-down has reached (see queue/lib/delivery/child_stop).
 function JobRecord.mark_stopped(messages, id, job, undoes, supersedes)
   if supersedes then
     job.is_superseded = true

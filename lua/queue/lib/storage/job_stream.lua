@@ -1,22 +1,23 @@
--- The stored form of a job's stream: a Redis Stream with an entry for each batch. No other Lua file parses or builds one.
+-- The stored form of a job's stream, which is the output that the job emits while it runs. It is a Redis Stream with one entry
+-- for each batch of items. No other Lua file parses or builds these entries.
 --
--- The id of an entry is `<offset of its end>-<time in ms>`, so MINID trims the stream by size. Its fields, in this order:
---   from      the offset of its beginning; 0 for the first entry of a stream
---   delivery  attempt and time of the delivery that has written it
---   number    of the batch in that delivery
+-- An entry's id is `<byte offset of its end>-<time in ms>`, so MINID can trim the stream by size. Its fields are, in this order:
+--   from      the byte offset at which the entry begins, which is 0 for the stream's first entry
+--   delivery  the attempt and time of the delivery that wrote the entry
+--   number    the batch's sequence number within that delivery
 --   is_gap    1 if items may be missing before the batch
 --   has_more  1 if the worker has announced a further batch
---   batch     the items (simpul_server/queue/streams/entries.py); may be empty
+--   batch     the items, if any (simpul_server/queue/streams/entries.py)
 local Limits = require("limits")
 local Queue = require("queue.lib.storage.queue")
 
 local JobStream = {}
 
--- What an entry counts beside its batch.
+-- The overhead that each entry adds to the offsets, in addition to the size of its batch.
 local entry_bytes = 32
--- Redis allocates a stream in blocks, so the smallest one takes a whole block. Fields and unused space add about a quarter.
+-- These values estimate a stream's memory. Redis allocates whole blocks, and fields and unused space add about a quarter.
 local block_bytes, memory_per_byte = 4096, 1.25
--- A page has this many entries whatever their size, because its first is usually one that the reader has already.
+-- The number of entries that a page may have whatever their size. The reader usually has the first entry already.
 local page_entries_min = 3
 
 local function id_of(entry)
@@ -35,14 +36,14 @@ local function parse_stream_entry(entry)
   }
 end
 
--- nil if the stream has no entry.
+-- Returns the newest entry, or nil if the stream is empty.
 function JobStream.last(stream)
   local entry = redis.call("XREVRANGE", stream, "+", "-", "COUNT", 1)[1]
   return entry and parse_stream_entry(entry)
 end
 
--- Up to `count` entries, from the one with the id `first`. If there is no such entry, from the oldest. `bytes_max`: the size of
--- the entries after the first, or nil for any. Also returns whether further entries follow.
+-- Returns up to `count` entries, and whether more follow. The page starts at the entry with the id `first`, or at the oldest
+-- entry if that id does not exist. `bytes_max`, if given, limits the total size of the entries after the first.
 function JobStream.page(stream, first, count, bytes_max)
   local stored = first ~= "" and redis.call("XRANGE", stream, first, "+", "COUNT", page_entries_min) or {}
   if not stored[1] or id_of(stored[1]) ~= first then
@@ -63,7 +64,8 @@ function JobStream.page(stream, first, count, bytes_max)
   return entries, is_full
 end
 
--- `last`: from JobStream.last. `entry`: the fields without `from`. Returns about how much memory the stream takes now.
+-- Appends an entry, trims the stream, and returns an estimate of the stream's memory in bytes. `last` comes from JobStream.last,
+-- and `entry` has all fields except `from`.
 function JobStream.append(stream, last, entry, now_ms)
   local from = last and end_offset(last.id) or 0
   local to = from + entry_bytes + #entry.batch
@@ -76,9 +78,10 @@ function JobStream.append(stream, last, entry, now_ms)
   return math.ceil((to - kept_from) * memory_per_byte / block_bytes) * block_bytes
 end
 
--- How long a stream lasts after its last entry; 0 if the job is not kept, and so has none. `job`: its job record.
+-- Returns how long a stream is kept after its last entry, given the job record `job`. Returns 0 if the job is not kept after it
+-- ends, because such a job has no stream.
 function JobStream.keep_ms(settings, job)
-  -- Until its parent releases it, a child has the longest keep_ms possible. Its stream does not last that long.
+  -- A child has the longest possible keep_ms while its parent needs it. Its stream uses the child's own keep_ms instead.
   local is_held_child = job.batch and job.keep_ms == Limits.keep_finished_ms_max
   local keep_ms = job.keep_ms
   if is_held_child or not keep_ms then
@@ -90,7 +93,7 @@ function JobStream.keep_ms(settings, job)
   return math.max(keep_ms, Limits.stream_keep_ms_min)
 end
 
--- Whether a stream without entries means that items may be lost. `job`: its job record.
+-- Returns whether the job with the record `job` may have emitted items. If so, an empty stream may mean that they were lost.
 function JobStream.may_have_emitted(job)
   return job.has_stream or job.lacks_output
 end

@@ -1,17 +1,18 @@
--- Memory that a message reserves for its end.
+-- Reserves, when a message is published, the memory that the message will need later.
 --
--- A small message needs two or three times its size once it is delayed for a retry, dead or kept as finished. No ack or nack may be
--- refused, so a backlog that fits below the memory limit could not be drained within it. If Redis has a `maxmemory`, nodes ask for
--- a reserve: a field of blanks (see queue/lib/storage/record), which is removed when the message ends.
+-- A small message grows to two or three times its size when it waits for a retry, becomes a dead letter or is kept as finished.
+-- Acks and nacks must never be refused, so draining a backlog that just fits could exceed Redis's memory limit. Nodes therefore
+-- ask for reserves if Redis has a `maxmemory`. A reserve is a hash field filled with spaces (reserve_field in
+-- queue/lib/storage/record), which is deleted when the message ends.
 local Record = require("queue.lib.storage.record")
 
 local MemoryReserve = {}
 
--- Messages with fewer ready ones before them are no backlog, and reserve nothing.
+-- A message reserves nothing if fewer than this many ready messages are ahead of it, because so short a queue is no backlog.
 MemoryReserve.backlog_min = 100
 
--- A dead letter needs the record of its delivery, an entry in a sorted set, a reason and the start of an error. Each but the error
--- has the id. A message that is kept as finished needs room for a short result, too.
+-- The size of a reserve, without the room for copies of the id. A dead letter needs a delivery record, a member of a sorted set,
+-- a reason and the start of an error. A message that is kept as finished also needs room for a short result.
 local dead_reserve_bytes, kept_reserve_bytes = 200, 300
 
 function MemoryReserve.reserve(messages, id, is_kept, filler)
@@ -19,7 +20,7 @@ function MemoryReserve.reserve(messages, id, is_kept, filler)
   redis.call("HSET", messages, Record.reserve_field .. id, string.rep(filler or " ", bytes))
 end
 
--- A message that waits for its retry has used most of its reserve.
+-- The reserve that remains while a message waits for a retry. By then the message has used most of the reserved memory.
 local retry_reserve_bytes = 32
 
 function MemoryReserve.shrink(messages, id)

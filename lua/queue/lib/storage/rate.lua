@@ -1,8 +1,8 @@
--- Limits on how fast a queue delivers. Their state is in the hash `flow`.
---
--- `rate_per_s` is a token bucket: the field `rate_used` has the time up to which it is used up.
--- `rate` and `key_rate` are sliding windows of `per_ms` (see lib/sliding_window). The log of the recent deliveries is in the field
--- `rate_log`, or in key_log_field .. ordering key.
+-- Enforces the settings that limit how fast a queue delivers. Their state is in the hash `flow`:
+--   rate_per_s  a token bucket for the queue. The field `rate_used` has the time up to which its tokens are spent
+--   rate        a sliding window of `per_ms` for the queue (see lib/sliding_window). The field `rate_log` logs its deliveries
+--   key_rate    such a window for each ordering key. A message over this limit is held back, which means that it is delayed so
+--               that messages with other ordering keys can pass it
 local SlidingWindow = require("lib.sliding_window")
 local Limits = require("limits")
 local Due = require("queue.lib.storage.due")
@@ -11,17 +11,17 @@ local Scores = require("queue.lib.storage.scores")
 
 local Rate = {}
 
--- Prefixes of an ordering key's two fields: its delivery log, and the due time of its latest held message. The log's field name is
--- also a member of `seen`, whose score says when both fields are removed.
+-- The prefixes of the two fields that each ordering key has: its log of deliveries, and the due time of the message that was held
+-- back last. The log's field name is also a member of the sorted set `seen`, whose score says when both fields expire.
 local key_log_field, key_held_field = "\1", "\2"
--- When the last of the held messages of all keys returns.
+-- The field with the time by which all held-back messages of the queue are due.
 local held_until_field = "held_until"
 
--- A message is held back for this long at a time, so that a change of the rate reaches it.
+-- The longest time for which a message is held back at once, so that a changed rate soon applies to it.
 local held_ms_max = 60000
 
--- The time up to which the bucket is used up, and how much of that time one delivery uses. It holds one second's worth,
--- and at least one.
+-- Returns the time up to which the bucket's tokens are spent, and the milliseconds that one delivery spends. The bucket holds the
+-- tokens of one second, or one token if that is more.
 local function bucket_used(queue)
   local used = tonumber(redis.call("HGET", queue.flow, "rate_used") or 0)
   local each_ms = 1000 / queue.config.rate_per_s
@@ -32,7 +32,7 @@ local function recent_deliveries(queue, field)
   return SlidingWindow.open(redis.call("HGET", queue.flow, field), queue.now_ms, queue.config.per_ms or Limits.per_ms_default)
 end
 
--- How many deliveries the rates of the whole queue permit now, and when they permit the next one.
+-- Returns how many deliveries `rate` and `rate_per_s` permit now, and when they permit the next one.
 function Rate.room(queue)
   local room, next_at = math.huge, queue.now_ms
   if queue.config.rate then
@@ -56,17 +56,20 @@ function Rate.use(queue, count)
   end
 end
 
--- Whether `key_rate` has held a message back beyond this time. That message may have been removed since.
+-- Returns whether `key_rate` has held back a message until after `at_ms`. That message may have been removed since.
 function Rate.holds_back_after(flow, at_ms)
   return tonumber(redis.call("HGET", flow, held_until_field) or 0) > at_ms
 end
 
--- Delays a message with a claim (see queue.claim), so that it keeps its key slot and returns to the head. Those of one key return
--- together, the last one first, which restores their order.
+-- Delays a message whose ordering key is over its rate. The message is stored as claimed (see queue.claim), because a claimed
+-- message keeps its slot of the ordering key and returns to the head of the queue.
+--
+-- Each further message of the ordering key is due a fraction of a millisecond earlier. They are therefore pushed to the head in
+-- reverse, which restores their original order.
 local function hold_back(queue, id, key, until_ms)
   local returns_at = tonumber(redis.call("HGET", queue.flow, key_held_field .. key) or 0)
   if returns_at <= queue.now_ms then
-    -- No other message of the key is held back.
+    -- No other message with this ordering key is held back.
     returns_at = math.min(until_ms, queue.now_ms + held_ms_max)
   end
   local due_at = returns_at - 1 / Scores.due_positions_per_ms
@@ -79,7 +82,8 @@ local function hold_back(queue, id, key, until_ms)
   Due.wake_owner_by(queue, math.ceil(due_at))
 end
 
--- Holds a message back if the rate of its ordering key permits no delivery now, and returns true. Otherwise counts its delivery.
+-- Applies `key_rate` to a message that is about to be delivered. If its ordering key is over the limit, holds the message back
+-- and returns true. Otherwise counts the delivery and returns false.
 function Rate.hold_back_or_count(queue, id, key)
   local field = key_log_field .. key
   local window = recent_deliveries(queue, field)
@@ -95,7 +99,7 @@ function Rate.hold_back_or_count(queue, id, key)
   return false
 end
 
--- Deletes the rate state of ordering keys whose logs have expired. `members`: what the caller has removed from `seen`.
+-- Deletes the rate state of ordering keys whose logs have expired. `members` are those that the caller has removed from `seen`.
 function Rate.delete_key_logs(queue, members)
   for _, member in ipairs(members) do
     if string.sub(member, 1, 1) == key_log_field then

@@ -1,11 +1,13 @@
--- The head of the list of ready messages, for a caller that examines it without consuming it.
+-- Reads the head of the list `ready` without consuming its messages, as a redrive does when it searches for dead letters.
+--
+-- The list also contains ids with tombstones (see Message.add_tombstone). Their messages were removed, or claimed by queue.claim.
 local Message = require("queue.lib.storage.message")
 
 local ReadyHead = {}
 
--- Reads the first `count` ids, and returns three lists:
+-- Reads the first `count` ids, and returns a table of three lists:
 --   present  the ids of ready messages
---   staying  these, and the ids of claimed messages that stand behind another message and so keep their places
+--   staying  the ids that keep their positions: those of ready messages, and of claimed messages behind a ready one
 --   leaving  all other ids, which have tombstones
 function ReadyHead.read(queue, count)
   local present, staying, leaving = {}, {}, {}
@@ -23,7 +25,8 @@ function ReadyHead.read(queue, count)
   return { present = present, staying = staying, leaving = leaving }
 end
 
--- Removes the leaving ids, so that the next read reaches the messages behind them. The list must be as it was read.
+-- Drops the ids in `head.leaving`, so that the next read reaches the messages behind them. The list must not have changed since
+-- ReadyHead.read returned `head`.
 function ReadyHead.drop_leaving(queue, head)
   if #head.leaving == 0 then
     return

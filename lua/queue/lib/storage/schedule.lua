@@ -1,5 +1,7 @@
--- The stored form of a schedule. Its member is topic<nul>name, in the keys `schedules`, `schedule_names` and `timetable`. Its
--- definition in the hash `schedules` is what its ticks depend on, a line break, and the rest of its specification.
+-- The stored form of a schedule.
+--
+-- The Redis keys `schedules`, `schedule_names` and `timetable` identify a schedule by the member topic<nul>name. The hash
+-- `schedules` has its definition: first the part that determines when it publishes, then a line break and the rest.
 local Schedule = {}
 
 function Schedule.topic_of(member)
@@ -10,7 +12,7 @@ function Schedule.name_of(member, topic)
   return string.sub(member, #topic + 2)
 end
 
--- The bounds of a topic's members, for ZRANGEBYLEX. They begin behind the name `after`, unless that is empty.
+-- Returns the ZRANGEBYLEX bounds that select a topic's schedules. Unless `after` is empty, the range starts after that name.
 function Schedule.range_of(topic, after)
   local from = after == "" and "[" .. topic .. "\0" or "(" .. topic .. "\0" .. after
   return from, "(" .. topic .. "\1"

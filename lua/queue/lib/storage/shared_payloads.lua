@@ -1,18 +1,20 @@
--- A topic with subscriptions stores each payload once: in the hash `shared`, under the id. Under users_field .. id it stores how
--- many subscriptions still have the message. The records of these messages end where the payload would begin.
+-- Stores a payload once for all subscriptions of a topic, with a reference count.
+--
+-- The hash `shared` has the payload under the message's id. The field `users_field .. id` counts the subscriptions that still
+-- have the message. Each subscription has its own record of the message, with an empty payload.
 local SharedPayloads = {}
 
 local users_field = "\1"
 
--- Replies have this JSON in place of a payload that Redis has lost.
+-- The JSON that a reply contains instead of a payload that Redis has lost.
 SharedPayloads.missing = "null"
 
--- Stores the payload of a message that this many subscriptions have received.
+-- Stores a new payload. `users` is the number of subscriptions that received the message.
 function SharedPayloads.store(shared, id, data, users)
   redis.call("HSET", shared, id, data, users_field .. id, users)
 end
 
--- Adds one subscription's use of a payload, which others may have already.
+-- Stores a payload, which other subscriptions may already use, and adds one reference to it.
 function SharedPayloads.retain(queue, id, data)
   redis.call("HSET", queue.shared, id, data)
   redis.call("HINCRBY", queue.shared, users_field .. id, 1)
