@@ -4,19 +4,26 @@
 --   except when a re-entrant hold is taken again. While requests wait in the queue, no other request is granted the lock.
 -- KEYS: fence tokens lock_events hold waiters readers reader_holds ended_holds outcome? locks
 -- ARGV:
---   owner: owner in the request
+--   owner: owner string of the request
 --   ttl_ms: length of the lease, ms
 --   highest_token: highest token of this partition that the caller knows, or the first number of the generation
 --   mode?: shared or semaphore, empty = exclusive
 --   detail?: further options (see lock/lib/grant), empty = a plain lock
---   caller?: caller that gets the grant and may withdraw it, hexadecimal; empty without a request id
+--   caller?: id of this attempt, hexadecimal (see lock/lib/reply_recipients); empty without a request id
 --   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/eviction_guard)
---   proven=0: generation in whose quarantine the owner's hold may be taken again (see is_proven in lib/tokens)
+--   proven=0: generation in whose quarantine the owner's hold may be re-entered (see is_proven in lib/tokens)
 -- Replies:
---   LIMIT_MISMATCH limit: refused: the semaphore is held with this other limit
---   LOCK_HOLDERS_FULL number: refused: the lock with this number already has 10000 shared holders
+--   OK (from lock/lib/grant): the locks are granted. The reply has each lock's fencing token
+--   LOCK_HELD (from lock/lib/describe_holders): a lock is held or waited for, so none is granted. The reply lists its holders
+--   LOCK_QUARANTINE (from lib/tokens): Redis lost data or evicted a hold, so a lock may have an unknown holder
+--   LOCK_RELEASED (from lock/lib/grant): this is the retry of a granted request, and one of its holds has ended since
+--   LIMIT_MISMATCH limit: the semaphore is held with this other limit
+--   LOCK_HOLDERS_FULL number: the lock with this number, from 1, already has 10000 shared holders
 -- Complexity: O(n log h) with n locks, at most 16, and h holders; removes at most 100 ended leases of each lock, 1000 of a
 --   semaphore
+
+-- Tries once to acquire the locks, and never joins a wait queue: lock.wait does that. Most requests are "plain", which means
+-- exclusive and without options, and end in one of the fast paths. lock/lib/hold describes what a grant stores.
 local Clock = require("lib.clock")
 local Fence = require("lib.fence")
 local Idempotency = require("lib.idempotency")
@@ -33,7 +40,8 @@ local Lease = require("lock.lib.lease")
 local MultiLock = require("lock.lib.multi_lock")
 local PlainGrant = require("lock.lib.plain_grant")
 
--- In the short form of a call, latest_ms takes the place of the first optional argument that is left out (see lib/time_bound).
+-- In the short form of a call, the node omits unused optional arguments, and sends "<" and latest_ms last (see lib/time_bound).
+-- Take care with a new argument: if it can come last and begin with "<", this code would mistake it for the bound.
 local latest_ms, last_argument = ARGV.latest_ms, ARGV[#ARGV]
 if string.byte(last_argument) == TimeBound.short_form_mark then
   latest_ms = string.sub(last_argument, 2)
@@ -56,14 +64,15 @@ if ARGV.fingerprint ~= "" then
   end
 end
 
--- The fast paths grant plain locks that are free, and refuse a lock that has a plain hold. They precede the functions that the
--- other cases need, because defining those costs more than a whole fast path.
+-- The fast paths grant free locks to a plain request, or refuse it if the first lock has a plain hold. They come first because
+-- the build defines a module's functions where they are first needed, and defining the general path's costs more than a fast
+-- path.
 local highest, ttl_ms = ARGV.highest_token, ARGV.ttl_ms
 local may_grant = PlainGrant.may_grant(counter, highest)
 local is_plain = may_grant and not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
-local hold -- of the first lock, if a plain request was not granted
+local hold -- the stored hold of the first lock, if a fast path has read it
 if is_plain and not KEYS[FIRST.other_hold] then
-  -- One lock. A single command detects the most common case.
+  -- One lock. A single EXISTS detects the most common case: it is free, nobody waits, and no events are recorded.
   local is_free_without_events = redis.call("EXISTS", KEYS.hold, KEYS.waiters, KEYS.lock_events) == 0
   if not is_free_without_events then
     hold = redis.call("GET", KEYS.hold)
@@ -77,10 +86,11 @@ if is_plain and not KEYS[FIRST.other_hold] then
       local reply = { OK, token, ttl_ms + 0, Grant.about_plain }
       Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply, ARGV.caller)
     end
+    -- A bare number is the cheaper form of the reply { OK, token }.
     return token
   end
 elseif is_plain then
-  -- Several locks, while no events are recorded.
+  -- Several locks. This path requires that all are free, nobody waits, and no events are recorded.
   local are_free = redis.call("EXISTS", KEYS.hold, KEYS.waiters, KEYS.lock_events) == 0
   for at = FIRST.other_hold, #KEYS, MultiLock.keys_per_lock do
     are_free = are_free and redis.call("EXISTS", KEYS[at], KEYS[at + MultiLock.waiters_offset]) == 0
@@ -109,7 +119,7 @@ if hold then
   end
 end
 
--- The general path: any mode and options, repeated requests, and quarantines.
+-- The general path handles all modes and options, retries, and the quarantine after a loss of data (see lib/tokens).
 local begins_in_ms = 0
 if not may_grant then
   begins_in_ms = Tokens.grants_begin_in_ms(counter, highest)
@@ -128,7 +138,7 @@ if first_outcome then
 end
 
 local options = Grant.parse_options(ARGV.detail)
-local reentered = {} -- the owner's re-entrant holds that are taken again, by the number of the lock
+local reentered = {} -- the owner's existing holds that it re-enters, by the number of the lock
 local reentered_count = 0
 local blocked_number -- the number of the first lock that cannot be granted
 for number, lock in ipairs(locks) do
@@ -142,9 +152,10 @@ for number, lock in ipairs(locks) do
   local own = options.is_reentrant and state.mode == mode and Hold.find(lock, owner)
   if own then
     local own_permits = own.details and own.details.permits or 0
-    -- A restored semaphore may exceed its limit. Then some of its holds had ended, and it is not known which.
+    -- A semaphore that was restored after a loss of data may exceed its limit. Some of its holds had then ended, and it is not
+    -- known which, so none may be re-entered. Asking for 0 free permits tests for that.
     local has_permits = own_permits >= options.permits and ChangeHold.reclaim_permits(lock, state, 0, now_ms)
-    -- A hold is not taken again if its maximum hold time is over, or if it was restored only to keep others out.
+    -- A hold cannot be re-entered if its maximum hold time is over, or if it was restored only to block others.
     if has_permits and Lease.hold_left(own.details, now_ms) > Hold.in_doubt_ms then
       reentered[number] = own
       reentered_count = reentered_count + 1
@@ -159,12 +170,12 @@ for number, lock in ipairs(locks) do
   end
 end
 if not blocked_number then
-  -- In a quarantine, an owner may only take its proven holds again.
+  -- A quarantine allows no new grant. The owner may only re-enter holds whose state the node vouches for.
   if begins_in_ms > 0 and not (Tokens.is_proven(ARGV.proven, fence) and reentered_count == #locks) then
     return { LOCK_QUARANTINE, begins_in_ms }
   end
   for number, lock in ipairs(locks) do
-    -- A re-entrant acquire skips the wait queue: the requests in it wait for this owner.
+    -- A new holder must not overtake waiting requests. An owner that re-enters may, because those requests wait for it.
     if not reentered[number] and redis.call("EXISTS", lock.waiters) == 1 then
       blocked_number = number
       break

@@ -3,14 +3,18 @@
 -- KEYS: fence hold readers reader_holds waiters waiter_info sessions
 -- ARGV:
 --   cursor=0: where to continue with the holders, 0 = from the beginning; empty = list none
---   after=0: place in the queue after which to continue, 0 = from the beginning; empty = list none
---   waiters_max=0: how many places of the queue to read, at most 1000; 0 = that many
+--   after=0: score in the wait queue after which to continue, 0 = from the beginning; empty = list none
+--   waiters_max=0: how many waiting requests to read, at most 1000; 0 = 1000
 -- Replies:
 --   OK cursor:text after:text now_ms limit holders[owner:bytes token:digits expires_in_ms mode:text permits]
 --     waiters[waiter:bytes place:digits owner:bytes mode:text permits]: Redis time, the limit of a semaphore, the holders, and
---     the waiting requests in order. Pass cursor and after to the next call; they are empty at the end
+--     the waiting requests in order, with their scores as `place`. Pass cursor and after to the next call. Both are empty
+--     at the end
 -- Complexity: O(n) with n entries in the reply, about 1000 holders and 1000 waiting requests at a time
 -- Retry: read-only
+
+-- Deadlock detection reads each lock in pages with this script, to build the graph of who waits for whom. lock/lib/hold describes
+-- the holders' format, and lock/lib/wait_queue the waiting requests and their sessions.
 local Clock = require("lib.clock")
 local Hold = require("lock.lib.hold")
 local WaitQueue = require("lock.lib.wait_queue")
@@ -49,22 +53,22 @@ end
 if after ~= "" then
   local waiters_max = tonumber(ARGV.waiters_max)
   local page_size = waiters_max > 0 and math.min(waiters_max, shown_max) or shown_max
-  local places = redis.call("ZRANGEBYSCORE", lock.waiters, "(" .. after, "+inf", "WITHSCORES", "LIMIT", 0, page_size)
+  local page = redis.call("ZRANGEBYSCORE", lock.waiters, "(" .. after, "+inf", "WITHSCORES", "LIMIT", 0, page_size)
   local session_ends = {}
-  for at = 1, #places, 2 do
-    local waiter, place = places[at], places[at + 1]
+  for at = 1, #page, 2 do
+    local waiter, score = page[at], page[at + 1]
     local session, wanted, permits, _, _, who = WaitQueue.parse_waiter(redis.call("HGET", lock.waiter_info, waiter))
     session_ends[session] = session_ends[session] or tonumber(redis.call("ZSCORE", lock.sessions, session) or 0)
     if session_ends[session] > now_ms then
-      show(waiters, waiter, place, who, wanted, wanted == "semaphore" and tonumber(permits) or 1)
+      show(waiters, waiter, score, who, wanted, wanted == "semaphore" and tonumber(permits) or 1)
     end
   end
-  if #places == 2 * page_size then
-    next_after = places[#places]
+  if #page == 2 * page_size then
+    next_after = page[#page]
   end
 end
 local reply = { OK, next_cursor, next_after, now_ms, semaphore_limit, holders }
-for _, value in ipairs(waiters) do -- too many for unpack
+for _, value in ipairs(waiters) do -- the list can be too long for unpack
   reply[#reply + 1] = value
 end
 return reply

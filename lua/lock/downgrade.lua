@@ -3,12 +3,13 @@
 -- KEYS: fence wait_queue lock_events outcome?
 -- ARGV:
 --   owner: holder of the lock
---   token: of the exclusive hold
+--   token: token of the exclusive hold
 -- Replies:
+--   OK (from lock/lib/grant): the hold is shared now. The reply has its token and the rest of its lease
 --   LOCK_NOT_HELD: this owner does not hold the lock
 --   TOKEN_STALE: this owner's hold has another token
 --   LOCK_MODE_MISMATCH mode:text: the hold is not an exclusive one
---   LOCK_QUARANTINE left_ms: Redis lost data, so what it shows of an older generation proves nothing
+--   LOCK_QUARANTINE left_ms: Redis lost data after this hold was granted, so the hold may have ended
 -- Complexity: O(log h + log w) with h holders and w waiting requests; bounded like lock.release
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
@@ -41,6 +42,7 @@ if not Hold.has_token(own, ARGV.token) then
   return { TOKEN_STALE }
 end
 own.expires_in_ms = math.max(Lease.left_ms(lock, own), 1)
+-- The retry of a successful downgrade only reports the hold as it is now.
 if first_outcome then
   return Grant.reply_of_holds({ own }, now_ms)
 end

@@ -1,9 +1,12 @@
 --- lock.end_quarantine: end a quarantine whose time is over, and wake waiting requests; run by the partition owner.
--- Promises: grants nothing, and ends no quarantine before its time. Nodes get "*" and the prefix of the partition's keys.
+-- Promises: grants nothing, and ends no quarantine early. Nodes get "*" and the partition's key prefix on the wake channel.
 -- KEYS: fence duty tokens
 -- Replies:
 --   OK left_ms: remaining time of the quarantine in ms, 0 = it ended now, -1 = there is none
 -- Complexity: O(1)
+
+-- A quarantine blocks grants after a loss of data. It is stored in the token counter's Redis key (see lib/tokens), so it cannot
+-- expire by itself. This script turns that key back into a number, which the fast paths require.
 local Duty = require("lib.duty")
 local Memory = require("lib.memory")
 local TimeBound = require("lib.time_bound")

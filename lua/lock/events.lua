@@ -6,8 +6,8 @@
 --   after?: id of the last event that the caller has read; empty = from the beginning
 --   most: maximum number of events, at most 256
 -- Replies:
---   OK is_gap entries:array[]: is_gap = 1 when the event `after` is gone, and maybe later ones: continue from the beginning. An
---     entry is an id and a list of fields and values
+--   OK is_gap entries:array[]: is_gap = 1 if the event `after` is gone. Later ones may be gone too, so start from the beginning.
+--     An entry is an id and a list of fields and values (see lock/lib/events)
 -- Complexity: O(n) with n entries replied
 -- Retry: read-only
 local lock_events, after = KEYS.lock_events, ARGV.after

@@ -7,8 +7,8 @@
 --   owner+: holder of the lock
 --   token+: token of the hold to end
 -- Replies:
---   OK ended upgraded[owner:text token:digits]: number of holds that ended; then each hold that had another token, with that
---     token
+--   OK ended upgraded[owner:text token:digits]: the number of holds that ended, and the current token of each one that was named
+--     by a token from before an upgrade
 -- Complexity: O(k log h + log w) with k named holds, h shared holders and w waiting requests; bounded like lock.release
 local ChangeHold = require("lock.lib.change_hold")
 local Events = require("lock.lib.events")

@@ -3,9 +3,12 @@
 --   to check earlier.
 -- KEYS: fence wait_queue
 -- Replies:
---   OK left_ms waiters: check again after left_ms, when the hold or the turn that blocks the next request ends; number of
---     waiting requests
+--   OK left_ms waiters: check again after left_ms, when the hold or the turn that blocks the next request ends. waiters is the
+--     number of waiting requests
 -- Complexity: O(log h + log w) with h holders and w waiting requests; bounded like lock.release
+
+-- No script runs when a lease expires, so a node with waiting requests calls this when it expects the lock to be free. The next
+-- request then gets a turn: a short time in which the lock is reserved for it (see lock/lib/turns).
 local Clock = require("lib.clock")
 local CounterLoss = require("lib.counter_loss")
 local Memory = require("lib.memory")
@@ -27,8 +30,8 @@ end
 local ends_at = math.max(recheck_at or Hold.held_until(lock, now_ms), now_ms + begins_in_ms)
 local waiting = redis.call("ZCARD", lock.waiters)
 if waiting > 0 then
-  -- A turn that was announced just now ends early only if its node is gone. Other nodes notice that when they renew their
-  -- session.
+  -- If a request got its turn just now, the other nodes need not be woken. That turn stays unused only if the request's node has
+  -- died, and they learn of that from lock.renew_session.
   if notified == 0 and begins_in_ms == 0 then
     Turns.wake_if_sooner(lock, wake_channel, ends_at)
   end

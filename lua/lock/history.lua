@@ -5,8 +5,8 @@
 --   before?: `before` of the previous reply, empty = from the newest
 --   most: maximum number of events in the reply
 -- Replies:
---   OK before:bytes since:text entries:array[]: before = where to continue, empty at the end; since = id of the partition's
---     oldest event, empty when nothing is recorded. An entry is an id and a list of fields and values
+--   OK before:bytes since:text entries:array[]: `before` is where to continue, empty at the end. `since` is the id of the
+--     partition's oldest event, empty if there is none. An entry is an id and a list of fields and values (see lock/lib/events)
 -- Complexity: O(1)
 -- Retry: read-only
 local Events = require("lock.lib.events")

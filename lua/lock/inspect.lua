@@ -5,8 +5,8 @@
 --   bytes_max=0: the list of holders ends once their owners and metadata have this many bytes; 0 = no limit
 -- Replies:
 --   OK mode:text limit count waiting waiters[owner:text mode:text waits_ms?] forgotten_ms? holders[owner:text token:digits
---     expires_in_ms about:bytes]: the same as LOCK_HELD of lock/lib/describe_holders; up to 100 waiting requests in order, and
---     how long each has waited; for how long the lock may have a holder that Redis forgot, 0 = it has none
+--     expires_in_ms about:bytes]: as in LOCK_HELD of lock/lib/describe_holders. `waiters` has the first 100 waiting requests, and
+--     how long each has waited. forgotten_ms is for how long the lock may have a holder that Redis has lost, 0 = it has none
 -- Complexity: O(log h + log w) with h holders and w waiting requests
 -- Retry: read-only
 local Clock = require("lib.clock")
@@ -29,7 +29,8 @@ if late then
   return late
 end
 
--- The fast path for a lock that is free or has a plain hold, and that nobody waits for. In a quarantine, the counter is no number.
+-- The fast path: the lock is free or has an exclusive hold without options, nobody waits, and Redis cannot have lost a hold.
+-- `tonumber` rules out a quarantine (see lib/tokens), and the absence of ended_holds an eviction (see lock/lib/eviction_guard).
 local token, holder = string.match(hold or "", Hold.plain_holder_pattern)
 if (token or not hold) and tonumber(counter or nil) and redis.call("EXISTS", KEYS.waiters, KEYS.ended_holds) == 0 then
   if not token then
@@ -41,9 +42,9 @@ end
 local lock, bytes_max, waiters = KEYS.wait_queue, tonumber(ARGV.bytes_max), {}
 local now_ms = Clock.now_ms()
 local mode, limit, count, holders = DescribeHolders.list(lock, now_ms, bytes_max > 0 and bytes_max or math.huge)
-local places = redis.call("ZRANGE", lock.waiters, 0, Limits.lock_waiters_shown_max - 1, "WITHSCORES")
-for at = 1, #places, 2 do
-  local waiter, joined_us = places[at], places[at + 1]
+local page = redis.call("ZRANGE", lock.waiters, 0, Limits.lock_waiters_shown_max - 1, "WITHSCORES")
+for at = 1, #page, 2 do
+  local waiter, joined_us = page[at], page[at + 1]
   local _, wanted, _, _, _, owner = WaitQueue.parse_waiter(redis.call("HGET", lock.waiter_info, waiter))
   waiters[#waiters + 1] = owner
   waiters[#waiters + 1] = wanted

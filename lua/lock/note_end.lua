@@ -6,10 +6,13 @@
 --   owner: holder of the lock
 --   token: token of the hold
 --   mode: exclusive or shared
---   after: id of the last event that the caller has read; it found no end of the hold up to there
+--   after: id of the last event that the caller has read. No event up to there ends the hold
 -- Replies:
---   OK left_ms: check again after left_ms; 0 = the hold has ended, and an event after the one named says so
+--   OK left_ms: check again after left_ms; 0 = the hold has ended, so read the events that follow `after`
 -- Complexity: O(log h) with h shared holders; reads 256 events
+
+-- A node that watches a lock's events calls this when a lease should have expired. The event is "expired", or "lost" if the hold
+-- was granted before Redis lost data. Several nodes may call at once, and only the first records the event.
 local CounterLoss = require("lib.counter_loss")
 local TimeBound = require("lib.time_bound")
 local Tokens = require("lib.tokens")
@@ -31,7 +34,8 @@ local left_ms = is_old and Tokens.quarantine_left(redis.call("GET", lock.tokens)
 if left_ms > 0 then
   return { OK, left_ms }
 end
--- If there are events of this lock, they say how the hold ended, or the caller reads them and calls again.
+-- An event that the caller has not read may already record the end. So nothing is recorded if this lock has such an event, or if
+-- there are too many to search. The caller then reads them, and calls again if necessary.
 local read_max = 256
 local later = redis.call("XRANGE", lock_events, "(" .. ARGV.after, "+", "COUNT", read_max)
 for _, entry in ipairs(later) do

@@ -4,6 +4,10 @@
 -- Replies:
 --   OK token: the highest token that may have been granted; 0 = the counter is not in use, as in a quarantine
 -- Complexity: O(1)
+
+-- Nodes detect that Redis has gone back to older data by a token counter that is lower than one they have seen. But renewals
+-- issue no tokens, so their loss would go unnoticed. An active node therefore calls this once a second (see
+-- simpul_server/decisions/node/rollback.py).
 local Fence = require("lib.fence")
 local Memory = require("lib.memory")
 

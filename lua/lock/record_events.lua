@@ -4,8 +4,11 @@
 -- ARGV:
 --   record_ms: how long to record, ms
 -- Replies:
---   OK is_new: is_new = 1 when nothing was recorded before
+--   OK is_new: 1 = the recording starts now, 0 = it was already running
 -- Complexity: O(1)
+
+-- Other scripts record events only while the stream exists (see lock/lib/events). So this one creates the stream with a dummy
+-- entry, and the stream's TTL ends the recording.
 local lock_events, record_ms = KEYS.lock_events, ARGV.record_ms
 local is_new = redis.call("EXISTS", lock_events) == 0
 if is_new then

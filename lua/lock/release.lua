@@ -1,21 +1,24 @@
 --- lock.release: end one owner's holds on locks of a partition, and give each lock to the next request in the queue.
--- Promises: only the holds of this owner end, and only those with the given tokens, if there are any; all of them end together.
---   An upgraded hold also has its earlier tokens. The request that has waited longest is next, and its node is notified.
+-- Promises: only this owner's holds end, and all in one step. If tokens are given, they must match, and a token from before an
+--   upgrade does. The request that has waited longest is next, and its node is notified.
 -- KEYS: fence wait_queue lock_events outcome? locks
 -- ARGV:
 --   owner: owner whose holds end
 --   tokens?: tokens of the holds to end, one for each lock, separated by spaces, 0 = any hold of this owner; empty = any hold
 --     on every lock
---   all?: 1 = end re-entrant holds completely, empty = release them once
+--   all?: 1 = end re-entrant holds completely, empty = decrement their count
 -- Replies:
---   OK token? is_repeat? exits? endings[outcome:text holds long_token:digits]: the token of the first hold, and how often it was
---     released now; 0 in a repeat. Then the result for each hold: OK, or one of the codes below. holds = how often this owner
---     still has a re-entrant hold, 0 = it has ended; -1 for other holds. long_token = token of the ended hold, if its lease was
---     longer than 60 s or the request named an earlier token. The token alone says that one plain hold has ended
+--   OK token? is_repeat? exits? endings[outcome:text holds long_token:digits]: token and exits are the first hold's token and its
+--     number of releases so far, or 0 in a retry. `endings` has the result for each lock. outcome is OK or a code below. holds is
+--     the remaining count of a re-entrant hold, else -1. long_token is the ended hold's token, if its lease was longer than 60 s
+--     or the request named an earlier token. A reply with only the token means that one plain hold has ended
 --   LOCK_NOT_HELD: code for a single lock, never the whole reply: this owner does not hold it
 --   TOKEN_STALE: code for a single lock, never the whole reply: this owner's hold has another token
 -- Complexity: O(n (log h + log w)) with n locks, at most 16, h holders and w waiting requests; notifies at most 100 requests of
 --   each lock, and removes at most 1000 of ended sessions
+
+-- A "plain" hold is exclusive and has no options (see lock/lib/hold). The next waiting request is not granted the lock here. It
+-- gets a turn, in which its node claims the lock with lock.wait (see lock/lib/turns).
 local Clock = require("lib.clock")
 local CounterLoss = require("lib.counter_loss")
 local Fence = require("lib.fence")
@@ -30,8 +33,9 @@ local ReleaseHold = require("lock.lib.release_hold")
 local ReleaseReply = require("lock.lib.release_reply")
 local Turns = require("lock.lib.turns")
 
--- In the short form of a call, latest_ms takes the place of the first optional argument that is left out (see lib/time_bound).
-local required_arguments = 3 -- the last of them is the owner, which may begin with the mark
+-- In the short form of a call, the node omits unused optional arguments, and sends "<" and latest_ms last (see lib/time_bound).
+-- Take care with a new argument: if it can come last and begin with "<", this code would mistake it for the bound.
+local required_arguments = 3 -- the last of them is the owner, which may itself begin with "<"
 local latest_ms, last_argument = ARGV.latest_ms, ARGV[#ARGV]
 if string.byte(last_argument) == TimeBound.short_form_mark and #ARGV > required_arguments then
   latest_ms = string.sub(last_argument, 2)
@@ -49,9 +53,11 @@ if ARGV.fingerprint ~= "" then
     return first_outcome
   end
   if first_outcome then
-    local endings_at = 3 -- a stored outcome is OK, no_token and the endings
+    -- This is a retry. The stored reply consists of OK, no_token and the endings.
+    local endings_at = 3
     if #first_outcome == endings_at then
-      local holds = first_outcome[endings_at] -- layout 2 kept only the count of a re-entrant hold
+      -- The scripts of data layout 2 stored only the count of a re-entrant hold.
+      local holds = first_outcome[endings_at]
       return { OK, ReleaseReply.no_token, ReleaseReply.repeated, ReleaseReply.no_exit, OK, holds, "" }
     end
     return { OK, ReleaseReply.no_token, ReleaseReply.repeated, ReleaseReply.no_exit, unpack(first_outcome, endings_at) }
@@ -66,17 +72,18 @@ if is_single and not hold then
   return { OK, ReleaseReply.no_token, ReleaseReply.first_call, ReleaseReply.no_exit, LOCK_NOT_HELD, ReleaseHold.not_reentrant, "" }
 end
 
--- The fast paths for plain holds: of one lock, or of several that nobody waits for. They precede the functions that the other cases
--- need, because defining those costs more than a whole fast path.
+-- The fast paths release one plain hold, or several that nobody waits for. They come first because the build defines a module's
+-- functions where they are first needed, and defining the general path's costs more than a fast path.
 local token, ttl_ms, holder = string.match(hold or "", Hold.plain_pattern)
 if holder == owner then
   local has_nobody_to_notify = redis.call("EXISTS", KEYS.waiters, KEYS.lock_events) == 0
   local long_token = ttl_ms - Limits.lease_ms_short > 0 and token or ""
   if is_single then
-    -- One lock. It may have waiters, unless the partition records events or guards holds.
+    -- One lock. The general path is needed if events are recorded, or if requests wait and holds are guarded against eviction.
     local is_named_hold = ARGV.tokens == "" or ARGV.tokens == token
     if is_named_hold and (has_nobody_to_notify or redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0) then
-      redis.call("DEL", KEYS.hold) -- a full Redis lets a script continue if this is its first write
+      -- DEL must be the first write, so that the script also runs above maxmemory (see lib/memory).
+      redis.call("DEL", KEYS.hold)
       if not has_nobody_to_notify then
         local counter = tonumber(redis.call("GET", KEYS.tokens) or nil) -- nil in a quarantine
         local may_grant = counter and counter > CounterLoss.first_count(fence)
@@ -120,7 +127,8 @@ if holder == owner then
   end
 end
 
--- The general path. A restored hold records its last release, although the outcome of that request may be lost.
+-- The general path. It first checks for a retry whose stored outcome Redis has lost, which must not decrement a re-entrant hold
+-- twice. A restored hold still has the fingerprint of its last release request, which identifies such a retry.
 local locks = MultiLock.locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold)
 local may_be_repeat = not holder and ARGV.fingerprint ~= "" -- a plain hold records no release
 local own = may_be_repeat and Hold.find(locks[1], owner)

@@ -1,7 +1,7 @@
 --- lock.renew: extend the leases of one owner's holds on locks of a partition, all or none.
--- Promises: each lease ends ttl_ms from now, or later if it would have ended later anyway, but never after the maximum hold
---   time, if there is one. A hold that has ended stays ended; then the other leases are not changed. An upgraded hold also has
---   its earlier tokens, and the reply has its present one.
+-- Promises: each lease is extended to ttl_ms from now, but not beyond its maximum hold time. No lease is shortened. If one hold
+--   has ended, it stays ended and no lease changes. A token from before an upgrade is accepted, and the reply has the current
+--   one.
 -- KEYS: fence hold readers reader_holds tokens lock_events ended_holds outcome? locks
 -- ARGV:
 --   owner: owner of the holds
@@ -9,10 +9,11 @@
 --   ttl_ms?: new lease, ms; empty = for each hold, the longest lease that it was ever given
 --   proven=0: generation in whose quarantine these holds may be renewed (see is_proven in lib/tokens)
 -- Replies:
---   LOCK_HOLD_EXCEEDED left_ms codes:text[]: nothing was renewed, because the remaining hold time of one hold is shorter than
---     the shortest lease; codes: for each hold OK if it still runs, else why it cannot be renewed
---   LOCK_LOST codes:text[]: nothing was renewed, because this owner has no hold with one of these tokens; codes as above
---   LOCK_QUARANTINE left_ms: Redis lost data, and may show a hold that has ended, or miss one that runs
+--   OK (from lock/lib/grant): all leases are renewed. The reply has each hold's token and lease
+--   LOCK_HOLD_EXCEEDED left_ms codes:text[]: nothing was renewed, because one hold's remaining hold time is below the minimum
+--     lease. `codes` has, for each hold, OK or the reason why it cannot be renewed
+--   LOCK_LOST codes:text[]: the usual refusal. Nothing was renewed, because one of the holds has ended. `codes` is as above
+--   LOCK_QUARANTINE left_ms: Redis lost data, so it may show a hold that has ended, or lack one that is valid
 -- Complexity: O(n log h) with n locks, at most 16, and h shared holders
 local Clock = require("lib.clock")
 local CounterLoss = require("lib.counter_loss")
@@ -43,14 +44,15 @@ if ARGV.fingerprint ~= "" then
   end
 end
 
--- The fast path for one plain hold of this generation, whose new lease is no longer than its longest so far. It precedes the
--- functions that the other cases need, because defining those costs more than the whole fast path.
+-- The fast path renews one exclusive hold without options by changing only its TTL. The hold must have been granted since the
+-- last loss of data, and the new lease must not exceed its longest so far, which is part of the stored value. This path comes
+-- first because defining the general path's functions costs more than the whole fast path.
 local token, longest_ms, holder = string.match(hold or "", Hold.plain_pattern)
 local wanted_ms = ARGV.ttl_ms == "" and longest_ms or ARGV.ttl_ms
 local is_plain = token == ARGV.tokens and holder == owner and not first_outcome and not KEYS[FIRST.other_hold]
 if is_plain and longest_ms - wanted_ms >= 0 and token - CounterLoss.first_count(ARGV.fence) >= 0 then
   local expires_in_ms = math.ceil(wanted_ms * Lease.fast / Lease.slow) -- inlines Lease.redis_ms
-  -- A lease that is the longest so far also ends last.
+  -- A lease as long as the longest so far cannot end before the current one, so the remaining time need not be read.
   local left_ms = wanted_ms ~= longest_ms and redis.call("PTTL", KEYS.hold) or 0
   local lease_ms = wanted_ms + 0
   if left_ms > expires_in_ms then
@@ -80,7 +82,7 @@ end
 local locks = MultiLock.locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold)
 local own_holds, codes = {}, {}
 local is_lost = false
-local shortest_left_ms = math.huge -- of the remaining hold times
+local shortest_left_ms = math.huge -- the least that any hold has left of its maximum hold time
 local now_ms -- stays nil for plain exclusive holds, which need no clock
 for number, lock in ipairs(locks) do
   local own = Hold.find(lock, owner)
@@ -109,7 +111,7 @@ end
 
 Memory.ignore_maxmemory(KEYS.tokens)
 if first_outcome then
-  -- A repeat only reports what is left of the leases.
+  -- A retry does not extend the leases again. It only reports what is left of them.
   for number, own in ipairs(own_holds) do
     own.expires_in_ms = Lease.left_ms(locks[number], own)
   end

@@ -7,10 +7,17 @@
 --   session_ms: how long the session lasts from now, ms
 --   cursor=0: 0 = from the beginning, else the cursor of the previous reply
 -- Replies:
---   OK is_new cursor:bytes notices[waiter:bytes about:bytes]: is_new = 1 when the session had expired and its waiting requests
---     may be gone; notices: for each request of the session whose turn it is, its id and an empty text, or why its wait was
---     ended; for each request of another session that did not respond in time, an empty id and the lock; cursor = 0 at the end
+--   OK is_new cursor:bytes notices[waiter:bytes about:bytes]: is_new = 1 if the session had expired, so its waiting requests may
+--     be gone. cursor is 0 at the end. A notice for this session has the request's id, and "" for a turn or else why its wait was
+--     ended. A turn that another session has missed is reported with an empty id and the lock's Redis key
 -- Complexity: O(g) with g requests whose turn it is, 1000 of them at a time; they usually respond within milliseconds
+
+-- A node calls this periodically while it has waiting requests in the partition. The session is its heartbeat: if it expires, the
+-- node's requests are dropped from the wait queues.
+--
+-- A notice says that it is a request's turn to claim a lock, or that its wait was ended (see lock/lib/wait_queue). The reply
+-- repeats the notices because Pub/Sub can lose them. It also reports turns that other nodes have missed, so that this node can
+-- advance those queues.
 local Clock = require("lib.clock")
 local WaitQueue = require("lock.lib.wait_queue")
 
@@ -32,7 +39,7 @@ for at = 1, #notices, 2 do
     reply[#reply + 1] = ""
     reply[#reply + 1] = hold
   end
-  -- By then its session has ended, or its node has received the notice here.
+  -- Delete a notice that is overdue by a whole session. Its node has either received it from this script, or lost its session.
   if tonumber(ends_at) + session_ms <= now_ms then
     redis.call("HDEL", granted, field)
   end

@@ -13,14 +13,19 @@
 --   wait_ms=0: how long the caller waits at most, ms; 0 = not at all
 --   highest_token: highest token of this partition that the caller knows, or the first number of the generation
 -- Replies:
---   LOCK_DEADLOCK owner:text: refused: an upgrade of this other holder is waiting
+--   OK (from lock/lib/grant): the hold is exclusive now. The reply has its new token
+--   LOCK_HELD (from lock/lib/describe_holders): the lock has other holders. With wait_ms, the request now waits
+--   LOCK_DEADLOCK owner:text: this other holder already waits for an upgrade
 --   LOCK_NOT_HELD: this owner does not hold the lock
---   TOKEN_STALE: this owner's hold has another token; also the reply to a repeat if the hold was downgraded since
+--   TOKEN_STALE: this owner's hold has another token, or this is a retry and the hold was downgraded since
 --   LOCK_MODE_MISMATCH mode:text: the hold is not a shared one
---   LOCK_HOLD_EXCEEDED left_ms: the remaining hold time is shorter than the shortest lease
---   LOCK_QUARANTINE left_ms: refused: until the quarantine ends, nothing is granted, and the outcome of a repeat is uncertain
+--   LOCK_HOLD_EXCEEDED left_ms: the remaining hold time is below the minimum lease
+--   LOCK_QUARANTINE left_ms: Redis lost data. For this long nothing is granted, and the outcome of a retry is uncertain
 --   LOCK_RELEASED token:digits: the lock was granted to this request, but that hold has ended since
 -- Complexity: O(log h + log w) with h holders and w waiting requests
+
+-- An upgrade succeeds only if the owner is the lock's only holder. Otherwise the request can wait (see lock/lib/wait_queue). Its
+-- node is notified when the other holders are gone, and calls this script again with the same `waiter`.
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
@@ -52,7 +57,7 @@ local owner, waiter = ARGV.owner, ARGV.waiter
 local now_ms = Clock.now_ms()
 local own = Hold.find(lock, owner)
 
--- A repeat of a request that has succeeded reports the hold as it is now.
+-- The retry of a successful upgrade only reports the hold as it is now.
 if first_outcome then
   local token = Grant.token_in(first_outcome, 1)
   refusal = Tokens.refuse_unproven(token, ARGV.fence, KEYS.tokens)
@@ -69,10 +74,10 @@ if first_outcome then
   return Grant.reply_of_holds({ own }, now_ms)
 end
 
--- Checks that the owner has a shared hold that may be upgraded. The request has a `place` if it already waits.
-local place = redis.call("HGET", lock.waiter_info, waiter)
-if place then
-  local _, _, _, _, fingerprint = WaitQueue.parse_waiter(place)
+-- Check that the owner has a shared hold that may be upgraded. `waiter_record` is set if the request already waits.
+local waiter_record = redis.call("HGET", lock.waiter_info, waiter)
+if waiter_record then
+  local _, _, _, _, fingerprint = WaitQueue.parse_waiter(waiter_record)
   if fingerprint ~= ARGV.fingerprint then
     return { REQUEST_ID_REUSED }
   end
@@ -88,8 +93,8 @@ if not Hold.has_token(own, ARGV.token) then
   return { TOKEN_STALE }
 end
 if own.mode == "exclusive" and own.token ~= ARGV.token then
-  -- It was upgraded by an earlier request whose response its owner may not have received.
-  if place then
+  -- An earlier request has upgraded the hold, and the owner may have missed its response. So this one succeeds too.
+  if waiter_record then
     WaitQueue.forget_notice(lock, waiter)
     WaitQueue.leave(lock, waiter, "upgrade")
     WaitQueue.forget_if_empty(lock)
@@ -124,7 +129,7 @@ if has_other_holders then
     local session, session_ms = ARGV.session, tonumber(ARGV.session_ms)
     WaitQueue.forget_notice(lock, waiter)
     WaitQueue.keep_session(lock, session, session_ms, now_ms)
-    if not place then
+    if not waiter_record then
       if head_score then
         redis.call("ZADD", lock.waiters, head_score - 1, waiter)
       else
@@ -139,7 +144,7 @@ end
 
 -- The owner is the only holder, so its hold becomes exclusive.
 WaitQueue.forget_notice(lock, waiter)
-if place then
+if waiter_record then
   WaitQueue.leave(lock, waiter, "upgrade")
 end
 Events.record(KEYS.lock_events, "released", lock.hold, owner, own.token, "shared")

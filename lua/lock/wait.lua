@@ -1,10 +1,10 @@
 --- lock.wait: take locks of a partition, all or none, or wait in their queues until it is the request's turn in all.
--- Promises: requests are served in the order in which they came, in any mode and through any node. A request has one place in
---   each of the queues, or in none. If it was repeated, its last caller gets the locks. Two requests stand in the same order in
---   all queues that they share, so they never wait for each other.
+-- Promises: requests are served in the order of their arrival, in any mode and through any node. A request is in all its queues
+--   or in none. If it was retried, its last caller gets the locks. Two requests have the same order in all queues that they
+--   share, so they never wait for each other.
 -- KEYS: fence wait_queue lock_events outcome? locks
 -- ARGV:
---   owner: owner in the request
+--   owner: owner string of the request
 --   ttl_ms: length of the lease, ms
 --   waiter: id of the waiting request, hexadecimal
 --   session: session of the node, hexadecimal
@@ -13,18 +13,25 @@
 --   highest_token: highest token of this partition that the caller knows, or the first number of the generation
 --   mode?: shared or semaphore, empty = exclusive
 --   detail?: further options (see lock/lib/grant), empty = a plain lock
---   caller?: caller that gets the grant and may withdraw it, hexadecimal; empty without a request id
+--   caller?: id of this attempt, hexadecimal (see lock/lib/reply_recipients); empty without a request id
 --   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/eviction_guard)
 -- Replies:
---   LOCK_HELD places[position left_ms behind?:bytes]: the request waits in all queues. For each lock: position, from 1; left_ms,
---     when the hold or turn that blocks it there ends, 0 = it is its turn there and it waits only for other locks; behind, the id
---     of the request before it, if this one has just joined
---   LOCK_WAITERS_FULL number: refused: 10000 requests already wait for the lock with this number
---   LIMIT_MISMATCH limit: refused: the semaphore is held or waited for with this other limit
---   LOCK_QUARANTINE left_ms: the locks were granted to this request, but Redis may have lost the end of that grant
+--   OK (from lock/lib/grant): the locks are granted. The reply has each lock's fencing token
+--   LOCK_HELD places[position left_ms behind?:bytes]: the request waits. `places` has a record for each queue. position counts
+--     from 1. left_ms is the time until the blocking hold or turn ends, 0 = the request waits only for other locks. behind is the
+--     id of the request before it, if this one has just joined
+--   LOCK_WAITERS_FULL number: 10000 requests already wait for the lock with this number, from 1
+--   LIMIT_MISMATCH limit: the semaphore is held or waited for with this other limit
+--   LOCK_QUARANTINE left_ms: this is the retry of a granted request, but Redis lost data, so the holds may have ended
 -- Complexity: O(n (log h + log w)) with n locks, at most 16, h holders and w waiting requests; each queue is bounded like in
 --   lock.release
 -- Retry: safe with the same waiter
+
+-- Called for an acquire that is willing to wait. A script cannot block, so the node usually calls it twice with the same
+-- `waiter`. The first call joins the wait queues. When a lock becomes available, the request gets a turn, a short time in which
+-- the lock is reserved for it, and its node is notified. The second call then claims the locks.
+--
+-- lock/lib/turns describes turns, and lock/lib/wait_queue the queue and the nodes' sessions.
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
@@ -48,8 +55,8 @@ if refusal then
 end
 Memory.ignore_maxmemory_if_short(KEYS.tokens, ARGV.ttl_ms)
 
--- The fast paths for one plain lock: the request takes it in its turn, or joins the queue. They precede the functions that the
--- other cases need, because defining those costs more than a whole fast path.
+-- The fast paths for one exclusive lock without options: the request claims it in its turn, or joins the queue. They come first
+-- because defining the general path's functions costs more than a whole fast path.
 local may_grant = counter and #counter == #ARGV.highest_token and counter > ARGV.highest_token -- inlines PlainGrant.may_grant
 local is_plain = may_grant and not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
 if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0 then
@@ -68,7 +75,8 @@ if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_ev
     end
   elseif waiters_ahead < Limits.lock_waiters_max then
     WaitQueue.keep_session(lock, ARGV.session, ARGV.session_ms, now_ms)
-    -- When the exclusive hold or the other request's turn ends. Any other state needs the general path.
+    -- ends_at is when the exclusive hold or the first request's turn ends. In any other state it stays nil, and the general path
+    -- takes over.
     local ends_at
     if not hold then
       ends_at = PlainTurns.give(lock, now_ms, ARGV.wake_channel)
@@ -86,7 +94,7 @@ if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_ev
   end
 end
 
--- The general path: several locks, any mode and options, repeated requests, and quarantines.
+-- The general path handles several locks, all modes and options, retries, and the quarantine after a loss of data.
 local begins_in_ms = Tokens.grants_begin_in_ms(counter, ARGV.highest_token)
 if not begins_in_ms then
   return { FENCE_MISSING }
@@ -100,9 +108,9 @@ if first_outcome then
   return Grant.repeat_reply(locks, first_outcome, owner, ARGV.fence, KEYS.outcome, ARGV.caller, now_ms)
 end
 
--- Reads the request's places in the queues, and whether it may take the locks because it is its turn in all of them.
+-- Find out in which queues the request already waits, and whether it is its turn in all of them.
 local options = Grant.parse_options(ARGV.detail)
-local place_count = 0 -- in how many of the queues the request already waits
+local joined_count = 0 -- in how many of the queues the request already waits
 local full_number -- the number of the first lock whose queue is full
 local has_all_turns = begins_in_ms == 0
 for number, lock in ipairs(locks) do
@@ -112,7 +120,7 @@ for number, lock in ipairs(locks) do
     if fingerprint ~= ARGV.fingerprint then
       return { REQUEST_ID_REUSED }
     end
-    place_count = place_count + 1
+    joined_count = joined_count + 1
     if has_all_turns then
       local has_turn = tonumber(turn_ends_at) > now_ms
       has_all_turns = has_turn and Grant.try_make_room(lock, Hold.state_of(lock, now_ms), mode, options.permits, owner, now_ms)
@@ -133,26 +141,26 @@ if full_number then
 end
 
 if not has_all_turns then
-  -- Joins the queues, or stays in them. A request that lost its place in one queue goes to the end of all its queues. Otherwise
-  -- two requests could wait for each other.
-  local must_join = place_count < #locks
+  -- Join the queues, or stay in them. A request that was dropped from one queue moves to the end of all its queues. Otherwise two
+  -- requests could have different orders in two queues, and wait for each other.
+  local must_join = joined_count < #locks
   local session_ms = tonumber(ARGV.session_ms)
-  local behind = {} -- by the number of the lock, as in the reply
+  local behind = {} -- the id of the request before this one, by the number of the lock
   WaitQueue.keep_session(locks[1], session, session_ms, now_ms)
   for number, lock in ipairs(locks) do
     WaitQueue.forget_notice(lock, waiter)
     if must_join then
       behind[number] = WaitQueue.join(lock, waiter)
     end
-    if place_count == 0 and mode == "semaphore" then
+    if joined_count == 0 and mode == "semaphore" then
       WaitQueue.count_semaphore_waiter(lock, options.limit)
     end
     WaitQueue.write_waiter(lock, waiter, session, mode, options.permits, WaitQueue.not_notified, ARGV.fingerprint, owner)
     WaitQueue.keep(lock, session_ms + ARGV.wait_ms)
   end
 
-  -- A hand-over may give the request its turn at once, except in a quarantine.
-  local blocked_until = {} -- by the number of each lock at which it is not the request's turn
+  -- Advance each queue, except in a quarantine. If a lock has room, the request may get its turn at once.
+  local blocked_until = {} -- when to check again, by the number of each lock that still blocks the request
   for number, lock in ipairs(locks) do
     local _, recheck_at, has_turn -- recheck_at is set if the queue can advance before the last hold ends
     if begins_in_ms == 0 then
@@ -194,7 +202,8 @@ local ttl_ms = tonumber(ARGV.ttl_ms)
 local reply = Grant.to_owner(locks, owner, mode, ttl_ms, options, now_ms, KEYS.lock_events, {})
 for _, lock in ipairs(locks) do
   WaitQueue.forget_if_empty(lock)
-  -- For a semaphore, the other holds have not changed, and the waiting requests were notified of them.
+  -- Wake the other waiting nodes if the new lease ends before their next check. For a semaphore only the new hold matters,
+  -- because they already know when the other holds end.
   local ends_at = mode == "semaphore" and now_ms + Lease.redis_ms(ttl_ms) or Hold.held_until(lock, now_ms)
   Turns.wake_if_sooner(lock, wake_channel, ends_at)
 end

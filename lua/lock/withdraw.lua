@@ -1,25 +1,30 @@
---- lock.withdraw: withdraw a request for locks of a partition: its places in the queues, and the holds granted to it.
--- Promises: only places of this session are given up, and only a grant that no other caller received. The request that has
---   waited longest for each lock is next. The grant is undone unless the owner relies on it. That is so if the count of a
---   re-entrant hold changed after this request took it again, or if the owner upgraded or partly released a hold that this
---   request began. Then the hold and the stored outcome stay, so a repeat of the request does not take the hold again.
+--- lock.withdraw: remove an abandoned request from the wait queues, and release the locks that were granted to it.
+-- Promises: only a request of this session leaves the queues. A grant is undone only if no other caller received it, and the
+--   owner does not rely on it. The request that has waited longest for each lock is next.
 -- KEYS: fence wait_queue lock_events outcome? locks
 -- ARGV:
---   owner: owner in the request
+--   owner: owner string of the request
 --   waiter: id of the waiting request, hexadecimal
 --   session: session of the node, hexadecimal
 --   tokens?: token of each granted hold, separated by spaces; empty = they are not known
---   holds=0: how often the owner had a re-entrant hold with this request; needed only without a request id
---   caller?: caller that may have received the grant and has disconnected, hexadecimal; empty without a request id
+--   holds=0: the count of a re-entrant hold just after this request's grant; needed only without a request id
+--   caller?: id of the attempt that has disconnected, hexadecimal; empty without a request id
 -- Replies:
---   OK locks[position outcome:text holds long_token:digits]: for each lock: the place that the request had, from 1, 0 = none;
---     and the result for its hold as in lock.release, LOCK_NOT_HELD when there was none, LOCK_HELD when it stays
---   LOCK_HELD: code for a single lock, never the whole reply
---   LOCK_NOT_HELD: code for a single lock, never the whole reply
---   TOKEN_STALE: code for a single lock, never the whole reply
+--   OK locks[position outcome:text holds long_token:digits]: for each lock, the request's position in the queue (from 1, 0 = it
+--     did not wait), and the result for its hold as in lock.release
+--   LOCK_HELD: code for a single lock, never the whole reply: the hold stays, because the owner relies on it
+--   LOCK_NOT_HELD: code for a single lock, never the whole reply: there was no hold to release
+--   TOKEN_STALE: code for a single lock, never the whole reply: this owner's hold has another token
 -- Complexity: O(n (log h + log w)) with n locks, at most 16, h holders and w waiting requests; each queue is bounded like in
 --   lock.release
 -- Retry: safe, except for a re-entrant hold without a fingerprint
+
+-- Called when an acquire or upgrade is abandoned, as after a timeout or a disconnect. It removes the request from the wait
+-- queues. If the locks were already granted, it also releases them, with these exceptions:
+-- * A retry of the request has received the same grant (see lock/lib/reply_recipients).
+-- * The request re-entered a hold, and the hold's count has changed since.
+-- * The request began a hold, and the owner has since upgraded or partly released it.
+-- In these cases the stored outcome stays too, so that a retry does not acquire the lock a second time.
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
 local TimeBound = require("lib.time_bound")
@@ -39,7 +44,8 @@ local fence, owner, waiter, wake_channel = ARGV.fence, ARGV.owner, ARGV.waiter, 
 local locks = MultiLock.locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold)
 local tokens = MultiLock.tokens_from(ARGV.tokens)
 
--- Whether the owner relies on the hold with this token as it is now. It had the hold `holds` times with the request.
+-- Whether the owner relies on the hold with this token, as in the last two exceptions above. `holds` is the re-entrant count just
+-- after this request's grant.
 local function is_relied_on(lock, token, holds)
   local own = Hold.find(lock, owner)
   if not own or not Hold.has_token(own, token) then
@@ -72,6 +78,7 @@ for number, lock in ipairs(locks) do
     Turns.pass_on(lock, nil, fence, wake_channel)
   end
   WaitQueue.forget_notice(lock, waiter)
+  -- With a request id, the stored outcome decides what to release. Without one, the node supplies the tokens.
   local token = granted and Grant.token_in(granted, number) or ARGV.fingerprint == "" and tokens[number]
   local code, holds, long_token = LOCK_NOT_HELD, ReleaseHold.not_reentrant, ""
   if stays then

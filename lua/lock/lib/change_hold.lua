@@ -1,21 +1,24 @@
--- Writes and ends holds, in the format of lock/lib/hold. Functions take a lock as a table with its keys: hold, readers,
--- reader_holds and ended_holds. With `is_guarded`, a new hold is guarded against eviction (see lock/lib/eviction_guard).
+-- Creates, changes and removes holds. lock/lib/hold describes their format, and the table `own` that represents one hold.
+--
+-- `lock` is a table with the lock's Redis keys: hold, readers, reader_holds and ended_holds. If lock.is_guarded is set, a new
+-- hold is guarded against eviction (see lock/lib/eviction_guard).
 local Clock = require("lib.clock")
 local EvictionGuard = require("lock.lib.eviction_guard")
 local Hold = require("lock.lib.hold")
 
 local ChangeHold = {}
 
--- How many ended holds a call removes in passing, and how many if it needs their permits.
+-- The most expired holds that a call removes: as routine cleanup, and when it needs their permits.
 local cleared_holds_max, reclaimed_holds_max = 100, 1000
 
+-- Updates the eviction guard after the lock's holds have changed.
 local function keep_guard(lock)
   local now_ms = Clock.now_ms()
   EvictionGuard.write(lock, Hold.last_hold_ends_at(lock, now_ms), now_ms)
 end
 
--- Removes at most `most` ended holds of a shared lock or a semaphore. Returns the number of permits that this frees. Each
--- permit is counted once, because its record is removed with it.
+-- Removes up to `most` expired holds of a shared lock or a semaphore, and returns the number of permits that they had. No permit
+-- is freed twice, because the hold's record is removed too.
 local function clear_ended(lock, now_ms, most)
   local ended = redis.call("ZRANGEBYSCORE", lock.readers, "-inf", now_ms, "LIMIT", 0, most)
   local permits = 0
@@ -28,8 +31,8 @@ local function clear_ended(lock, now_ms, most)
   return permits
 end
 
--- Removes ended holds of a semaphore if fewer than `permits` are free, and updates `state`, the result of Hold.state_of. Returns
--- whether that many are free now; always true unless a semaphore is held.
+-- Returns whether a semaphore has `permits` free permits. If it has too few, it first removes expired holds, and updates `state`,
+-- which comes from Hold.state_of. Always returns true for a lock that is not held as a semaphore.
 function ChangeHold.reclaim_permits(lock, state, permits, now_ms)
   if state.mode ~= "semaphore" or state.limit - state.taken >= permits then
     return true
@@ -56,7 +59,7 @@ local function write_exclusive(lock, owner, own)
     redis.call("UNLINK", lock.readers, lock.reader_holds)
   end
   local head = Hold.exclusive_prefix .. own.token .. " " .. own.ttl_ms
-  -- A guarded hold has a record, so that the fast paths leave it alone.
+  -- A guarded hold always gets a record in reader_holds. That keeps it out of the fast paths, which do not update the guard.
   local is_guarded = lock.is_guarded or EvictionGuard.score_of(lock)
   local has_details = own.details or own.first_token or own.has_record or is_guarded
   redis.call(
@@ -72,7 +75,7 @@ local function write_exclusive(lock, owner, own)
   end
 end
 
--- All keys of a shared lock expire with its longest lease.
+-- Makes all Redis keys of a shared lock or a semaphore expire with the lease that ends last.
 local function end_with_last_reader(lock)
   local last = redis.call("ZRANGE", lock.readers, -1, -1, "WITHSCORES")[2]
   redis.call("PEXPIREAT", lock.hold, last)
@@ -80,7 +83,8 @@ local function end_with_last_reader(lock)
   redis.call("PEXPIREAT", lock.reader_holds, last)
 end
 
--- Writes the key `hold` of a semaphore, in which the permits of `own` replace those that its owner had. `before`: the key's value.
+-- Updates the number of taken permits in a semaphore's Redis key `hold`, whose current value is `before`. The permits of `own`
+-- replace any that its owner already had.
 local function write_permit_count(lock, owner, own, before)
   local mode, taken, limit
   if before then
@@ -91,7 +95,7 @@ local function write_permit_count(lock, owner, own, before)
   if live == 0 then
     redis.call("UNLINK", lock.readers, lock.reader_holds)
     taken = 0
-  elseif live < tonumber(taken) then -- with as many live holds as permits taken, none has ended
+  elseif live < tonumber(taken) then -- otherwise every taken permit belongs to a live hold
     taken = taken - clear_ended(lock, own.now_ms, cleared_holds_max)
   end
   local record = redis.call("HGET", lock.reader_holds, owner) or ""
@@ -100,9 +104,9 @@ local function write_permit_count(lock, owner, own, before)
   redis.call("SET", lock.hold, Hold.semaphore_prefix .. taken .. " " .. own.limit .. Hold.without_details)
 end
 
--- Gives a lock to an owner, or changes the owner's hold. `own` is a table from Hold.find, with expires_in_ms (until Redis ends
--- the hold) and now_ms, and the limit of a semaphore. The caller has checked that there is room. So holds in another mode or
--- with another limit have ended, and are removed.
+-- Stores a new or changed hold. `own` has the fields that Hold.find returns, and also now_ms, expires_in_ms (how long Redis keeps
+-- the hold) and, for a semaphore, limit. The caller must have checked that the lock has room. So any stored holds with another
+-- mode or limit have expired, and are removed.
 function ChangeHold.write(lock, owner, own)
   if own.mode == "exclusive" then
     return write_exclusive(lock, owner, own)
@@ -119,7 +123,7 @@ function ChangeHold.write(lock, owner, own)
   local had_record = redis.call("HSET", lock.reader_holds, owner, Hold.format_record(own.token, own.ttl_ms, own.details)) == 0
   local is_new_hold = not own.ends_at
   if had_record and is_new_hold then
-    -- These fields belong to an earlier hold whose lease ended.
+    -- Remove the fields that an earlier, expired hold of this owner has left behind.
     redis.call("HDEL", lock.reader_holds, Hold.first_token_of .. owner, Hold.exits_of .. owner)
   end
   write_fields(lock, owner, own)
@@ -153,8 +157,9 @@ function ChangeHold.remove(lock, owner, own)
   end
 end
 
--- Decrements the count of a re-entrant hold, and returns the new count. Does nothing and returns nil unless the count exceeds 1.
--- `fingerprint`: of the owner's release request; nil if an acquisition is withdrawn whose response the owner never received.
+-- Decrements the count of a re-entrant hold, and returns the new count. If the count is not above 1, it changes nothing and
+-- returns nothing, and the caller must remove the hold. `fingerprint` identifies the owner's release request. It is nil when a
+-- node withdraws an acquire whose response the owner never received.
 function ChangeHold.release_once(lock, owner, own, fingerprint)
   local holds = own.details and own.details.holds or 0
   if holds > 1 then

@@ -1,9 +1,9 @@
 -- Describes the current holders of a lock, for refusals and inspections.
 -- Replies:
---   LOCK_HELD number mode:text limit count waiting holders[owner:text token:digits expires_in_ms about:bytes]: refused because
---     the lock with this number, from 1, is held or waited for. Its mode, empty when it is only waited for; the limit of a
---     semaphore, else 0; the number of holders and of waiting requests; up to 100 holders, and none after the first 16 KB of
---     owners and metadata. Those of a semaphore whose lease ends first come first, because then there is room again
+--   LOCK_HELD number mode:text limit count waiting holders[owner:text token:digits expires_in_ms about:bytes]: the request's lock
+--     with this number, from 1, is held or waited for. mode is empty if it is only waited for. limit is a semaphore's limit, else
+--     0. count and waiting are the numbers of holders and waiting requests. The list ends after 100 holders, or 16 KB of owners
+--     and metadata. For a semaphore it begins with the lease that ends first
 local Limits = require("limits")
 local Hold = require("lock.lib.hold")
 local Lease = require("lock.lib.lease")
@@ -12,8 +12,8 @@ local DescribeHolders = {}
 
 local refusal_bytes_max = 16384
 
--- Describes a hold, given its record: empty for a plain hold, else
---   <holds> <permits> <hold_left_ms> <metadata> where 0 means that the hold has no such property.
+-- Converts a hold's record (see lock/lib/hold) to the value `about` of a reply: "<holds> <permits> <hold_left_ms> <metadata>". A
+-- number that does not apply is 0. The text is empty if the hold has no details.
 local function describe_record(record, now_ms)
   local _, _, details = Hold.parse_record(record)
   if not details then
@@ -23,9 +23,9 @@ local function describe_record(record, now_ms)
   return table.concat(numbers, " ") .. " " .. details.metadata
 end
 
--- Mode, limit and count as in LOCK_HELD, and a flat list of the holders; the one whose lease ends last comes first, or the one
--- whose lease ends first if this is the refusal of a semaphore. The list ends once owners and descriptions have `bytes_max`
--- bytes.
+-- Returns mode, limit and count as in LOCK_HELD, and a flat list with four values for each holder. The list ends once the owners
+-- and descriptions reach `bytes_max`. It begins with the lease that ends last, because the lock is free then. The refusal of a
+-- semaphore begins with the lease that ends first, because a permit is free then.
 function DescribeHolders.list(lock, now_ms, bytes_max, is_refusal)
   local hold = redis.call("GET", lock.hold)
   if not hold then
@@ -38,7 +38,7 @@ function DescribeHolders.list(lock, now_ms, bytes_max, is_refusal)
   end
   local live, shown, bytes = "(" .. now_ms, {}, 0
   local count = redis.call("ZCOUNT", lock.readers, live, "+inf")
-  -- Each owner has at least one byte.
+  -- Each owner takes at least one byte, so no more than bytes_max holders can fit.
   local most = math.min(Limits.lock_holders_shown_max, bytes_max)
   local command, from, to = "ZREVRANGEBYSCORE", "+inf", live
   if is_refusal and mode == "semaphore" then
@@ -61,14 +61,14 @@ function DescribeHolders.list(lock, now_ms, bytes_max, is_refusal)
   return count > 0 and mode or "", count > 0 and tonumber(limit) or 0, count, shown
 end
 
--- The refusal that names the lock with this number in the request as held.
+-- Builds the reply LOCK_HELD. `number` is the position of the lock in the request, from 1.
 function DescribeHolders.refusal(lock, number, now_ms)
   local mode, limit, count, holders = DescribeHolders.list(lock, now_ms, refusal_bytes_max, true)
   return { LOCK_HELD, number, mode, limit, count, redis.call("ZCARD", lock.waiters), unpack(holders) }
 end
 
--- The same refusal for the first lock of a request, if `stored` is a plain exclusive hold; else nothing. `stored` is the value
--- of the key `hold`. This function needs no clock and no other function, so it is much cheaper.
+-- A much cheaper DescribeHolders.refusal for the first lock of a request. `stored` is the value of its Redis key `hold`. Returns
+-- nothing unless that is a plain hold, which is exclusive and has no details.
 function DescribeHolders.refusal_if_plain(stored, hold, waiters)
   local token, owner = string.match(stored, Hold.plain_holder_pattern)
   if token then

@@ -1,7 +1,9 @@
--- Records what happens to a partition's locks in one bounded stream. Events are written only while the stream exists;
--- lock.record_events creates it. In a partition without a stream, this costs at most one lookup. It costs acquire and release
--- nothing, because they check whether keys exist anyway. After each event, its lock is published on the channel that has the
--- name of the stream. Fields of an entry: event, lock (its key), owner, token, mode, then further fields of that event.
+-- Records the events of a partition's locks, such as grants and releases, in one Redis stream of limited length.
+--
+-- Events are recorded only while the stream exists, and lock.record_events creates it on demand. Without a stream, an event costs
+-- one EXISTS. The fast paths of acquire and release save even that, by adding the stream to an EXISTS that they run anyway.
+--
+-- An entry has the fields event, lock (its Redis key), owner, token and mode, and then any that are specific to the event.
 local Limits = require("limits")
 
 local Events = {}
@@ -10,12 +12,14 @@ local Events = {}
 Events.id_at, Events.fields_at = 1, 2
 Events.lock_at = 4
 
--- An entry as a table. `reason` is the value of the first further field.
+-- Converts a stream entry to a table. `reason` is the value of the first event-specific field, whatever its name.
 function Events.parse(entry)
   local _, kind, _, lock, _, owner, _, token, _, mode, _, reason = unpack(entry[Events.fields_at], 1, 12)
   return { kind = kind, lock = lock, owner = owner, token = token, mode = mode, reason = reason }
 end
 
+-- Appends an event if the stream exists. `...` are further field names and values. To wake the nodes that read the stream, the
+-- lock's Redis key is published on a channel with the same name as the stream.
 function Events.record(events, event, hold, owner, token, mode, ...)
   if redis.call("EXISTS", events) == 0 then
     return

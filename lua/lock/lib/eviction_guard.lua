@@ -1,14 +1,16 @@
--- Guards held locks on a Redis that evicts keys with a TTL, as all keys of a lock are.
+-- Detects that Redis has evicted a held lock. Under a volatile-* eviction policy, Redis may remove any key with a TTL, and all
+-- keys of a lock have one. The lock would then look free while its holder still relies on it.
 --
--- The partition's sorted set `ended_holds` has no TTL. For each guarded lock it has the score ends_at * 4 + keys: when its last
--- hold ends, and how many of the keys hold, readers and reader_holds it has. If there are fewer before that time, some were
--- evicted, and nobody is granted the lock until then.
+-- So each guarded lock is also a member of the partition's sorted set `ended_holds`, which has no TTL. Its score is ends_at * 4 +
+-- key_count: when its last hold ends, and how many of the Redis keys hold, readers and reader_holds should exist. If fewer exist
+-- before that time, some were evicted, and the lock is not granted until then.
 local EvictionGuard = {}
 
 -- The number of keys is the lowest digit of a score in this base.
 local base, all_keys = 4, 3
 
--- The score of a lock; nothing if it is not guarded. The scripts of release 0.1.0 keep a hash in this key during a quarantine.
+-- Returns the lock's score, or nil if it is not guarded. It uses pcall because the scripts of 0.1.0 keep a hash under this Redis
+-- key during a quarantine.
 function EvictionGuard.score_of(lock)
   local score = lock.ended_holds and redis.pcall("ZSCORE", lock.ended_holds, lock.hold)
   return type(score) == "string" and tonumber(score) or nil
@@ -18,14 +20,15 @@ local function count_keys(lock)
   return redis.call("EXISTS", lock.hold, lock.readers, lock.reader_holds)
 end
 
--- Until when a holder may rely on a hold that Redis has evicted; nothing if there is none.
+-- If Redis has evicted a hold of the lock, returns the time until which its holder may rely on it. Otherwise returns nil.
 function EvictionGuard.evicted_until(lock, now_ms)
   local score = EvictionGuard.score_of(lock)
   local ends_at = score and math.floor(score / base)
   return ends_at and ends_at > now_ms and count_keys(lock) < score % base and ends_at or nil
 end
 
--- Records when the last hold of a lock ends; 0 = it is free. Also removes up to two locks whose holds have ended by themselves.
+-- Records when the last hold of a lock ends. An `ends_at` of 0 means that the lock is free, and removes it from the set. With
+-- `is_evicted`, the lock keeps counting as evicted. Each call also removes up to two expired locks, which keeps the set small.
 function EvictionGuard.write(lock, ends_at, now_ms, is_evicted)
   local ended = redis.pcall("ZRANGEBYSCORE", lock.ended_holds, "-inf", string.format("%.0f", now_ms * base), "LIMIT", 0, 2)
   if ended.err then

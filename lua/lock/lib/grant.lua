@@ -1,11 +1,12 @@
--- Parses what a request asks for, checks whether there is room for it, and builds the reply.
+-- The steps of granting locks: parse the request's options, check for room, write the holds, and build the reply. lock/lib/hold
+-- describes the tables `lock` and `own`. A lock's `number` is its position in the request, from 1.
 -- Replies:
 --   OK token ttl_ms? about?:bytes others[token ttl_ms about:bytes]: the holder may rely on the lock for ttl_ms from now, also
---     when this is a repeat. ttl_ms is missing when it is the requested time, and -1 when the lease is over. `about` is empty
---     for a plain exclusive hold, else "<mode> <holds> <permits> <limit> <hold_left_ms> <first_token>,<exits>,<last_release>",
---     with 0 or nothing for what does not apply. `others`: the same for each further lock
---   LOCK_RELEASED token:digits number: the locks were granted to this request, but its hold on the lock with this number, from
---     1, has ended since
+--     after a retry. ttl_ms may be missing if it is the requested time, and is -1 if the lease is over. `about` is empty for a
+--     plain exclusive hold, else "<mode> <holds> <permits> <limit> <hold_left_ms> <first_token>,<exits>,<last_release>", with 0
+--     or nothing for what does not apply. `others` has the same values for each further lock
+--   LOCK_RELEASED token:digits number: the locks were granted to this request, but its hold on the lock with this number, from 1,
+--     has ended since
 local Tokens = require("lib.tokens")
 local Limits = require("limits")
 local ChangeHold = require("lock.lib.change_hold")
@@ -18,15 +19,15 @@ local Grant = {}
 
 -- After its code, a reply has token, ttl_ms and about for each lock.
 local values_per_lock, token_offset, about_offset = 3, 1, 3
--- In a reply, this takes the place of ttl_ms.
+-- Sent instead of ttl_ms if nothing is left of the lease.
 local lease_is_over = -1
--- The `about` of a plain exclusive hold, and what follows the mode in that of any other hold without details.
+-- The value `about` for holds without details. It is empty for an exclusive hold, and the mode with this suffix for any other.
 Grant.about_plain = ""
 local about_without_details = " 0 0 0 0 0,0,"
 
--- Further options of an acquire, besides mode and lease, in one argument; empty for a plain lock:
+-- Parses the argument `detail` of an acquire. It is empty for a request without options, and otherwise has this form:
 --   <reentrant> <permits> <limit> <max_hold_ms> <metadata>
--- reentrant: 1 or 0; permits and limit: of a semaphore, else 0; max_hold_ms: 0 = none; metadata: any bytes.
+-- reentrant is 1 or 0. permits and limit are 0 except for a semaphore. A max_hold_ms of 0 means no limit. metadata is any bytes.
 function Grant.parse_options(text)
   if text == "" then
     return { is_plain = true, permits = 0, limit = 0 }
@@ -41,7 +42,7 @@ function Grant.parse_options(text)
   }
 end
 
--- The details of a hold that is granted with these options (see lock/lib/hold); nothing for a plain hold.
+-- Returns the details to store with a new hold, or nothing if the request has no options.
 local function new_details(options, now_ms)
   if options.is_plain then
     return
@@ -55,9 +56,11 @@ local function new_details(options, now_ms)
   }
 end
 
--- Makes room for one more holder if ended holds of a semaphore are in the way, and returns whether the lock has room. If not, also
--- returns when the blocking hold ends, or may end, unless that is the last hold to end. `state`: the result of Hold.state_of.
--- Waiting requests are not considered.
+-- Returns whether the lock has room for this owner as a new holder, without regard to waiting requests. It removes expired holds
+-- of a semaphore if it needs their permits. `state` comes from Hold.state_of.
+--
+-- If there is no room, the second result is the time at which to check again: the end of the owner's own hold, or of the
+-- semaphore's first hold to expire. Without a second result, the request should wait for the end of the last hold.
 function Grant.try_make_room(lock, state, mode, permits, owner, now_ms)
   if not state.mode then
     return true
@@ -76,18 +79,18 @@ function Grant.try_make_room(lock, state, mode, permits, owner, now_ms)
   return false, tonumber(first_ends_at)
 end
 
--- The token of the lock with this number in a reply that has granted it, as digits.
+-- Extracts the token of the lock with this number from an OK reply, as a string.
 function Grant.token_in(reply, number)
   local before = 1 + values_per_lock * (number - 1) -- the code comes first
   return string.format("%.0f", reply[before + token_offset])
 end
 
--- How often the owner had the first hold of such a reply, as digits; nothing for a plain exclusive hold.
+-- Extracts the re-entrant count of the first hold from an OK reply, as a string. Returns nil for a plain exclusive hold.
 function Grant.holds_in(reply)
   return string.match(reply[1 + about_offset] or "", "^%l+ (%d+)")
 end
 
--- The reply that describes an owner's holds; each is a table as for ChangeHold.write.
+-- Builds the OK reply for a list of holds, each a table as for ChangeHold.write.
 function Grant.reply_of_holds(own_holds, now_ms)
   local values = {}
   for _, own in ipairs(own_holds) do
@@ -111,8 +114,8 @@ function Grant.reply_of_holds(own_holds, now_ms)
   return { OK, unpack(values) }
 end
 
--- Gives free locks to one owner and returns the reply. `reentered`: by number, re-entrant holds of this owner that are taken
--- again.
+-- Grants all locks to the owner, and returns the reply. The caller has checked that they have room. reentered[number] is the
+-- owner's existing hold if it re-enters that lock. Such a hold keeps its token, and its count increases.
 function Grant.to_owner(locks, owner, mode, ttl_ms, options, now_ms, events, reentered)
   local own_holds = {}
   for number, lock in ipairs(locks) do
@@ -133,10 +136,11 @@ function Grant.to_owner(locks, owner, mode, ttl_ms, options, now_ms, events, ree
   return Grant.reply_of_holds(own_holds, now_ms)
 end
 
--- The reply to a repeated request whose locks were granted before: its holds as they are now, if it still has all of them. An
--- upgrade may have changed a token. `granted` is the first reply. The caller is added to the stored outcome.
+-- Builds the reply to the retry of a request that was granted. `granted` is the stored first reply, which may be out of date:
+-- leases have run down, and an upgrade may have changed a token. So this returns the holds as they are now, or LOCK_RELEASED if
+-- one has ended. On success it records `caller` as a recipient of the grant. `is_trusted` is the result of Tokens.is_proven.
 function Grant.repeat_reply(locks, granted, owner, fence, outcome, caller, now_ms, is_trusted)
-  -- All these tokens are of one generation.
+  -- The tokens of one grant have the same generation, so it is enough to check the first.
   local refusal = not is_trusted and Tokens.refuse_unproven(Grant.token_in(granted, 1), fence, locks[1].tokens)
   if refusal then
     return refusal

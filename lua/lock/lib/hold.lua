@@ -1,31 +1,34 @@
--- The holds of a lock, and how they are read. Functions take a lock as a table with its keys: hold, readers, reader_holds.
+-- The stored format of a lock's holds, and the functions that read it. A hold is one owner's possession of a lock, from the grant
+-- until its release or the end of its lease. `lock` is a table with the lock's Redis keys: hold, readers and reader_holds.
 --
--- The key `hold` has one string: a letter for the mode, two numbers, a digit, and the owner of an exclusive hold. The key
--- expires with the lease; if there are several leases, with the last one. So a free lock is an absent key, and taking one needs
--- no clock.
---   x<token> <ttl_ms> <digit> <owner>  exclusive; digit 1: reader_holds has details of it, under its owner
+-- The Redis key `hold` is a string that expires with the last lease. So a free lock is an absent key, and acquiring it needs no
+-- clock. The string has one of three forms:
+--   x<token> <ttl_ms> <digit> <owner>  exclusive. The digit is 1 if the hold also has a record in reader_holds, else 0
 --   s0 0 0                             shared
---   p<taken> <limit> 0                 a semaphore; taken: permits, including those of ended holds not yet removed
--- The holds of a shared lock and of a semaphore have keys of their own. The sorted set `readers` has the owners by the end of
--- their lease. The hash `reader_holds` has, for each owner:
+--   p<taken> <limit> 0                 a semaphore. `taken` counts permits, including those of expired holds not yet removed
+--
+-- The holders of a shared lock or a semaphore are called readers. The sorted set `readers` has their owners, scored by the end of
+-- the lease. The hash `reader_holds` maps each owner to a record:
 --   <token> <ttl_ms>[ <holds> <permits> <granted_at> <max_hold_ms> <metadata>]
--- The part in brackets is there only if the hold is not plain. Scripts read it into a table `details` with the same names:
---   holds: how often a re-entrant hold was taken, 0 = it is not re-entrant
---   permits: of a semaphore, else 0
---   granted_at: time of the first grant
---   max_hold_ms: how long it may be held, 0 = as long as it is renewed
---   metadata: any bytes
+-- ttl_ms is the longest lease that the hold was given. The part in brackets exists only for a hold with options. Scripts read it
+-- into a table `details`:
+--   holds        the count of a re-entrant hold: its acquires minus its releases. 0 = it is not re-entrant
+--   permits      how many permits of a semaphore it has, else 0
+--   granted_at   the time of the first grant
+--   max_hold_ms  how long it may be held in all, 0 = as long as it is renewed
+--   metadata     any bytes
+--
+-- A hold is "plain" if it is exclusive and has no record. That is the most common case, for which scripts have fast paths.
 local Clock = require("lib.clock")
 local EvictionGuard = require("lock.lib.eviction_guard")
 
 local Hold = {}
 
--- The parts of the key `hold`. Fast paths build and match it with these constants, which cost less than a function. A hold is
--- plain if it is exclusive and has no details.
+-- The parts of the string in `hold`. Fast paths build and match it with these constants, which cost less than a function.
 Hold.exclusive_prefix, Hold.semaphore_prefix = "x", "p"
 Hold.without_details, Hold.with_details = " 0 ", " 1 "
 Hold.shared_value = "s0 0 0 "
--- Formats a token that is a number, and the text that follows it.
+-- Builds an exclusive hold from a numeric token and the text that follows the token.
 Hold.exclusive_format = "x%.0f%s"
 -- Captures token, ttl_ms and owner of a plain hold.
 Hold.plain_pattern = "^x(%d+) (%d+) 0 (.*)$"
@@ -35,21 +38,23 @@ Hold.plain_holder_pattern = "^x(%d+) %d+ 0 (.*)$"
 -- Each captures one value of a record in reader_holds.
 Hold.record_token_pattern = "^%d+"
 Hold.record_permits_pattern = "^%d+ %d+ %d+ (%d+) "
--- Takes the place of a record that Redis has evicted.
+-- Stands in for a record that Redis has evicted.
 Hold.evicted_record = "0 0"
 
--- The max_hold_ms of a restored hold that may have ended. It only keeps others out, and cannot be renewed or taken again.
+-- This max_hold_ms marks a hold that was restored after a loss of data, but may have ended. Such a hold blocks other requests,
+-- and cannot be renewed or re-entered.
 Hold.in_doubt_ms = 1
 
--- An upgrade gives a hold a new token. The first token is kept in reader_holds, under this byte followed by the owner's name.
--- No owner's name begins with this byte. A hold that was released once also has a first token.
+-- The field `first_token_of .. owner` of reader_holds keeps a hold's original token when an upgrade gives it a new one. It is
+-- also set when a re-entrant hold is partly released (see Hold.is_known_to_owner). No owner begins with this byte.
 Hold.first_token_of = "\1"
 
--- A re-entrant hold that was released has "<exits> <last_release>" under this byte: how often it was released, and the
--- fingerprint of the request that did so last. Unlike `holds`, these only increase, so they show which of two states is newer.
+-- The field `exits_of .. owner` has "<exits> <last_release>" for a partly released re-entrant hold: the number of releases, and
+-- the fingerprint of the last release request. Unlike `holds`, `exits` only increases, so after a loss of data it shows which of
+-- two states is newer.
 Hold.exits_of = "\2"
 
--- Reads an owner's fields in reader_holds into `own`, and returns its record.
+-- Reads first_token, exits and last_release into `own`. Returns the owner's record, or false if there is none.
 local function read_fields(lock, owner, own)
   local fields = redis.call("HMGET", lock.reader_holds, owner, Hold.first_token_of .. owner, Hold.exits_of .. owner)
   local record, first_token, releases = fields[1], fields[2], fields[3]
@@ -61,8 +66,8 @@ local function read_fields(lock, owner, own)
   return record
 end
 
--- Returns the mode. For an exclusive hold also token, ttl_ms, owner and whether it has details; for a semaphore taken and
--- limit.
+-- Parses the string in `hold`, and returns the mode first. For an exclusive hold, token, ttl_ms, owner and whether it has a
+-- record follow. For a semaphore, taken and limit follow.
 function Hold.parse(hold)
   local letter, first, second, digit, owner = string.match(hold, "^(%l)(%d+) (%d+) (%d) (.*)$")
   local mode = letter == Hold.exclusive_prefix and "exclusive" or letter == "s" and "shared" or "semaphore"
@@ -94,19 +99,19 @@ function Hold.format_record(token, ttl_ms, details)
   return token .. " " .. ttl_ms .. numbers .. details.metadata
 end
 
--- When the lease of a shared hold ends; 0 if there is no such hold.
+-- The time at which the owner's lease on a shared lock or a semaphore ends, or 0 if it has none.
 function Hold.ends_of_reader(lock, owner)
   return tonumber(redis.call("ZSCORE", lock.readers, owner) or 0)
 end
 
--- The current hold of an owner: nothing, or a table that ChangeHold.write takes. Its fields:
+-- Returns the owner's current hold, or nothing. Scripts call this table `own`, and ChangeHold.write takes it. Its fields are:
 --   mode, token, ttl_ms        always
 --   details                    if it has any
---   first_token                if it was upgraded, or released once
---   exits, last_release        if it was released once
---   was_exclusive, has_record  if it is exclusive; has_record: it has fields in reader_holds
+--   first_token                if it was upgraded or partly released
+--   exits, last_release        if it was partly released
+--   was_exclusive, has_record  if it is exclusive. has_record says whether it has a record in reader_holds
 --   ends_at, now_ms            if it is not exclusive
---   taken, limit               of a semaphore
+--   taken, limit               if the lock is a semaphore
 function Hold.find(lock, owner)
   local hold = redis.call("GET", lock.hold)
   if not hold then
@@ -121,7 +126,8 @@ function Hold.find(lock, owner)
     if has_details then
       local record = read_fields(lock, owner, own)
       if not record then
-        return -- it was evicted, and with it the count of the hold
+        -- Redis has evicted the record. Without its re-entrant count, the hold must be treated as lost.
+        return
       end
       local _, _, details = Hold.parse_record(record)
       own.details = details
@@ -140,8 +146,8 @@ function Hold.find(lock, owner)
   end
 end
 
--- Whether this is the token of the hold that Hold.find returned, or one that it had before an upgrade. Its owner may not know the
--- new token yet. The tokens of the owner's earlier and later holds are outside of this range.
+-- Whether `token` identifies this hold. A token from before an upgrade counts too, because the owner may not have received the
+-- new one yet. The tokens of the owner's earlier and later holds are outside the range from first_token to token.
 function Hold.has_token(own, token)
   if own.token == token then
     return true
@@ -149,8 +155,9 @@ function Hold.has_token(own, token)
   return own.first_token and tonumber(own.first_token) <= tonumber(token) and tonumber(token) < tonumber(own.token)
 end
 
--- The state of a lock: mode (nil when it is free) and live, the number of holders; of a semaphore also taken and limit, in
--- permits. A lock whose holds were evicted counts as exclusive, and has evicted_until.
+-- Returns a table with the lock's `mode` (nil if it is free) and `live`, its number of holders. A semaphore also has `taken` and
+-- `limit`, in permits. A lock whose holds Redis has evicted is reported as exclusive, so that nobody is granted it, and has
+-- `evicted_until`.
 function Hold.state_of(lock, now_ms)
   local evicted = EvictionGuard.evicted_until(lock, now_ms)
   if evicted then
@@ -174,7 +181,7 @@ function Hold.state_of(lock, now_ms)
   return { mode = mode, live = live }
 end
 
--- When the last hold ends that Redis has; 0 if it has none.
+-- The time at which the last stored hold ends, or 0 if there is none. Unlike Hold.held_until, this ignores evicted holds.
 function Hold.last_hold_ends_at(lock, now_ms)
   local hold = redis.call("GET", lock.hold)
   if not hold then
@@ -187,13 +194,13 @@ function Hold.last_hold_ends_at(lock, now_ms)
   return last > now_ms and last or 0
 end
 
--- When a lock becomes free if nobody renews or releases it; 0 when it is free now.
+-- The time at which the lock becomes free if nobody renews or releases it, or 0 if it is free now.
 function Hold.held_until(lock, now_ms)
   return EvictionGuard.evicted_until(lock, now_ms) or Hold.last_hold_ends_at(lock, now_ms)
 end
 
--- An owner that has upgraded a hold, or has released one of several entries, knows of the hold and relies on it. The withdrawal
--- of the request that began the hold must not end it then. In both cases the hold has a first token.
+-- Whether the owner has shown that it knows of the hold, by upgrading or partly releasing it. Both set first_token. lock.withdraw
+-- must not end such a hold, even if the response to the original acquire was lost.
 function Hold.is_known_to_owner(own)
   return own.first_token ~= nil
 end

@@ -1,14 +1,13 @@
--- Several locks of one partition that are taken, renewed and released together. The keys of the first lock have the same names
--- in a script's header as those of a single lock.
+-- Reads the arguments of a request that acquires, renews or releases several locks of a partition together. In a script's header,
+-- the first lock has the usual Redis keys, and the group `locks` (see keys.toml) repeats for each further lock.
 local Limits = require("limits")
 
 local MultiLock = {}
 
--- Each further lock has this many keys (the group `locks` in keys.toml). Its `waiters` key is at this offset from its `hold` key.
+-- The number of Redis keys of each further lock, and the offset of its `waiters` key from its `hold` key.
 MultiLock.keys_per_lock, MultiLock.waiters_offset = 5, 3
 
--- Reads tokens of holds, one for each lock, from a text with spaces between them. An unknown token is 0 in the text and becomes
--- false. An empty text has no tokens.
+-- Parses space-separated tokens, one for each lock, into a list. "0" stands for an unknown token and becomes false.
 function MultiLock.tokens_from(text)
   local tokens = {}
   for token in string.gmatch(text, "%d+") do
@@ -17,8 +16,8 @@ function MultiLock.tokens_from(text)
   return tokens
 end
 
--- The locks of a call as tables for other functions, at most 16. The keys of the second lock begin at `from`.
--- `guard`: 1 = new holds are guarded against eviction.
+-- Returns the locks of a call, at most 16, each as a table of its Redis keys. `first` is that table for the first lock, and the
+-- keys of the second begin at keys[from]. If `guard` is "1", new holds are guarded (see lock/lib/eviction_guard).
 function MultiLock.locks_from(first, keys, from, guard)
   first.is_guarded = guard == "1"
   local locks = { first }

@@ -1,7 +1,8 @@
--- The wait queue in its most common state: the lock and the first request are exclusive, and no hold is guarded.
+-- Fast paths for the most common wait queue: the lock and the first waiting request are exclusive, and no hold is guarded against
+-- eviction. A turn reserves the free lock for a waiting request until its node claims it.
 --
--- These functions do what lock/lib/turns does there, with half the commands and few functions to create. In any other state they
--- change nothing and return nothing. tests/server/lock/operations/test_wait_queue_fast_path.py compares the two.
+-- These functions have the same effect as the general code in lock/lib/turns, with half the Redis commands and fewer functions to
+-- define. tests/server/lock/operations/test_wait_queue_fast_path.py compares the two.
 local Hold = require("lock.lib.hold")
 local Lease = require("lock.lib.lease")
 local Turns = require("lock.lib.turns")
@@ -9,7 +10,8 @@ local WaitQueue = require("lock.lib.wait_queue")
 
 local PlainTurns = {}
 
--- Gives the turn at a free lock to the first request, unless it has it already. Returns when that turn ends.
+-- Gives the first waiting request its turn at a free lock, unless it has it already, and returns when the turn ends. If there is
+-- no such exclusive request, or its turn or session has expired, it changes and returns nothing: use the general code then.
 function PlainTurns.give(lock, now_ms, wake_channel)
   local waiter = redis.call("ZRANGE", lock.waiters, 0, 0)[1]
   local session, mode, permits, turn_ends_at, fingerprint, owner =
@@ -19,7 +21,7 @@ function PlainTurns.give(lock, now_ms, wake_channel)
   end
   local ends_at = turn_ends_at == WaitQueue.not_notified and now_ms + WaitQueue.turn_ms or turn_ends_at + 0
   ends_at = math.min(ends_at, redis.call("ZSCORE", lock.sessions, session) or 0)
-  if ends_at <= now_ms then -- also for has_responded
+  if ends_at <= now_ms then -- also true for the sentinel WaitQueue.has_responded
     return
   end
   if turn_ends_at == WaitQueue.not_notified then
@@ -29,7 +31,7 @@ function PlainTurns.give(lock, now_ms, wake_channel)
   return ends_at
 end
 
--- Grants a free lock to a request whose turn it is. `token`: the value of the counter.
+-- Grants a free lock to the request whose turn it is. `token` is the current value of the token counter.
 function PlainTurns.take(lock, waiter, owner, token, ttl_ms, now_ms, wake_channel)
   local expires_in_ms = Lease.redis_ms(ttl_ms)
   WaitQueue.forget_notice(lock, waiter)

@@ -1,4 +1,4 @@
--- The release of a hold, by its owner or by the withdrawal of its request.
+-- Releases one hold, for lock.release and lock.withdraw.
 local Limits = require("limits")
 local ChangeHold = require("lock.lib.change_hold")
 local Events = require("lock.lib.events")
@@ -7,13 +7,17 @@ local Turns = require("lock.lib.turns")
 
 local ReleaseHold = {}
 
--- In a reply, this takes the place of the count of a re-entrant hold.
+-- Sent in a reply instead of the remaining count if the hold is not re-entrant.
 ReleaseHold.not_reentrant = -1
 
--- Ends an owner's hold and passes the lock on. `token`: of the hold (see Hold.has_token), nil = any hold of this owner. A
--- re-entrant hold is only released once, unless `is_whole`; `fingerprint` is for ChangeHold.release_once. Returns a result code,
--- how often the owner still holds the lock (or `not_reentrant`), and, if nodes must be notified, the token that the hold had: its
--- lease was long, or the caller knows an earlier token. Otherwise that is an empty text. After OK, the fourth value is the hold.
+-- Ends an owner's hold, and notifies the next waiting request. A re-entrant hold with a count above 1 is only decremented, unless
+-- `is_whole` is set. `token` must identify the hold (see Hold.has_token), or be nil or false for any hold of this owner.
+-- `fingerprint` is passed to ChangeHold.release_once. The results are:
+-- 1. OK, LOCK_NOT_HELD or TOKEN_STALE.
+-- 2. The remaining count of a re-entrant hold, or `not_reentrant`.
+-- 3. The hold's token if nodes must be notified of its end, else "". They must be if the lease was long, or if the
+--    caller named a token from before an upgrade.
+-- 4. The hold, after OK only.
 function ReleaseHold.release(lock, owner, token, is_whole, fence, wake_channel, events, fingerprint)
   local own = Hold.find(lock, owner)
   if not own then

@@ -1,4 +1,4 @@
--- Names for the values in a reply of lock.release, which is OK, token, is_repeat, exits, and the endings.
+-- Names for the special values of token, is_repeat and exits in a reply of lock.release. Its header describes the reply.
 local ReleaseReply = {}
 
 ReleaseReply.no_token = 0

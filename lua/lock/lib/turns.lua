@@ -1,5 +1,11 @@
--- Turns in the wait queue of a lock, and when the nodes with waiting requests check the lock again. A turn reserves the lock for a
--- notified request until it acquires the lock or `turn_ms` have passed.
+-- Passes a lock on to the requests in its wait queue (see lock/lib/wait_queue).
+--
+-- A release does not grant the lock to the next request directly. It gives that request a turn, which reserves the lock for up to
+-- WaitQueue.turn_ms, and notifies the request's node. The node then claims the lock with lock.wait. So a node that has died
+-- blocks the lock only for a turn, and not for a whole lease.
+--
+-- No script runs when a lease or a turn expires. So nodes with waiting requests set a timer for that moment and call
+-- lock.hand_over. This module records when they will do so, and wakes them if they must check earlier.
 local Clock = require("lib.clock")
 local CounterLoss = require("lib.counter_loss")
 local Tokens = require("lib.tokens")
@@ -9,11 +15,11 @@ local WaitQueue = require("lock.lib.wait_queue")
 
 local Turns = {}
 
--- How many requests one hand-over may count as holders, notify, and remove.
+-- Limits on the work of one hand-over: the most requests that it counts as having a turn, notifies, and removes.
 local turns_max, notified_max, removed_max = 1000, 100, 1000
 
--- Whether the shared holder that waits for an upgrade is the last one; if not, also returns when it may be. True also when
--- there is no shared hold left to upgrade: the node learns that from its next call.
+-- Whether an owner that waits for an upgrade is the only shared holder left. If not, also returns when to check again. It is also
+-- true if the owner's shared hold has ended, so that its node is notified and gets the refusal from lock.upgrade.
 local function is_last_reader(lock, state, owner, now_ms)
   local own_ends_at = Hold.ends_of_reader(lock, owner)
   if state.mode ~= "shared" or state.live == 1 or own_ends_at <= now_ms then
@@ -25,10 +31,11 @@ local function is_last_reader(lock, state, owner, now_ms)
   return false, math.min(own_ends_at, tonumber(others_end_at))
 end
 
--- Counts a request whose turn it is as a holder of the lock, which reserves capacity for it.
+-- Counts a request that has a turn as a holder in `state`, so that the requests behind it cannot get the same capacity.
 local function reserve_capacity(lock, state, mode, permits)
   if not state.mode and mode == "semaphore" then
-    redis.call("UNLINK", lock.hold, lock.readers, lock.reader_holds) -- holds that ended
+    -- The semaphore is free, so these keys can only contain expired holds.
+    redis.call("UNLINK", lock.hold, lock.readers, lock.reader_holds)
     state.taken, state.limit = 0, WaitQueue.waiting_limit(lock)
   end
   state.mode = mode == "upgrade" and "exclusive" or mode
@@ -36,15 +43,18 @@ local function reserve_capacity(lock, state, mode, permits)
   state.reserved = (state.reserved or 0) + permits
 end
 
--- Notifies the requests whose turn it is: the first in the queue, all readers at its head together, or as many requests as a
--- semaphore has permits for. Their nodes then take the lock with lock.wait. No request overtakes the first one, so none
--- starves: no reader passes a waiting writer, and no request for few permits passes one for many. Requests whose session ended,
--- or that did not respond in time, are removed. `requester`: the waiting request that made this call, if any; it needs no notice.
--- Returns three values: how many requests were notified; when to check again, if that is before the last hold ends; whether it
--- is the turn of `requester`.
+-- Gives turns to the requests at the head of the queue, and notifies their nodes. Those are one exclusive request, consecutive
+-- shared requests, or as many requests as a semaphore has permits for. It stops at the first request that does not fit, so that
+-- none starves: no reader overtakes a writer, and no request for few permits overtakes one for many.
+--
+-- The optional `requester` is the id of the waiting request that made this call, which needs no notification. The results are:
+-- 1. The number of requests that were notified.
+-- 2. The time at which to check again, or nil if that is when the last hold ends.
+-- 3. Whether it is the turn of `requester`.
 function Turns.hand_over(lock, now_ms, wake_channel, requester)
   local state = Hold.state_of(lock, now_ms)
-  local rank = 0 -- of the next request; all before it have a turn
+  -- The rank of the next request to examine. All requests before it have a turn.
+  local rank = 0
   local notified, removed = 0, 0
   local recheck_at
   while state.mode ~= "exclusive" and rank < turns_max do
@@ -56,10 +66,10 @@ function Turns.hand_over(lock, now_ms, wake_channel, requester)
       recheck_at = now_ms -- there is more to do: check again at once
       break
     end
-    -- If somebody deleted the record of a request, it counts as one of a session that does not exist, and is removed.
+    -- A request whose record was evicted or deleted gets a session that does not exist, so it is removed below.
     local info = redis.call("HGET", lock.waiter_info, waiter) or WaitQueue.evicted_waiter
     local session, mode, permits, turn_ends_at, fingerprint, owner = WaitQueue.parse_waiter(info)
-    -- A request loses its place when its session ends, or a turn to which it has not responded.
+    -- A request is removed when its node's session expires, or when its turn expires without a response.
     local ends_at = tonumber(redis.call("ZSCORE", lock.sessions, session) or 0)
     if turn_ends_at ~= WaitQueue.not_notified and turn_ends_at ~= WaitQueue.has_responded then
       ends_at = math.min(ends_at, tonumber(turn_ends_at))
@@ -98,21 +108,21 @@ function Turns.hand_over(lock, now_ms, wake_channel, requester)
   return notified, recheck_at, false
 end
 
--- When the last node checks a lock again (see WaitQueue.next_check_field). Differences below the slack are ignored, so that small
--- differences between clock readings cause no messages.
+-- Times of the next check that differ by no more than this count as equal, so that clock jitter wakes no nodes.
 local check_slack_ms = 50
+-- The latest time at which a node plans to check the lock again, or 0 (see WaitQueue.next_check_field).
 local function next_check_at(lock)
   return tonumber(redis.call("HGET", lock.waiter_info, WaitQueue.next_check_field) or 0)
 end
 
--- Records when nodes check the lock again, if that is later than the recorded time.
+-- Records that a node will check the lock again at `ends_at`, if that is later than the recorded time.
 function Turns.record_next_check(lock, ends_at)
   if ends_at > next_check_at(lock) + check_slack_ms then
     redis.call("HSET", lock.waiter_info, WaitQueue.next_check_field, string.format("%.0f", ends_at))
   end
 end
 
--- Wakes the nodes with waiting requests if the lock will be free before they check it again.
+-- Wakes the nodes with waiting requests if the lock may be free at `ends_at`, before their planned check.
 function Turns.wake_if_sooner(lock, wake_channel, ends_at)
   if ends_at + check_slack_ms < next_check_at(lock) then
     redis.call("HSET", lock.waiter_info, WaitQueue.next_check_field, string.format("%.0f", ends_at))
@@ -120,9 +130,11 @@ function Turns.wake_if_sooner(lock, wake_channel, ends_at)
   end
 end
 
--- Call this after a hold has ended or a waiting request has left. Notifies the requests whose turn it is, unless a quarantine
--- runs. Nodes check again when the last hold ends, and are woken if they must check earlier. For a semaphore, they check when
--- the first hold ends.
+-- Advances the queue after a hold has ended or a waiting request has left. `ended_mode` is the mode of that hold, or nil. It does
+-- nothing in a quarantine, when no lock may be granted (see lib/tokens).
+--
+-- If no request gets a turn, the lock may still become free sooner than the nodes expect, so they are woken. That is unnecessary
+-- for a semaphore, because nodes already check it when its first hold expires.
 function Turns.pass_on(lock, ended_mode, fence, wake_channel)
   if redis.call("EXISTS", lock.waiters) == 0 then
     return

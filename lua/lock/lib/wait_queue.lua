@@ -1,30 +1,35 @@
--- The wait queue of a lock: who waits, and the notices for their nodes. Functions take a lock as a table with its keys.
+-- The stored format of a lock's wait queue, and of the notices to the nodes of waiting requests. `lock` is a table of the lock's
+-- Redis keys, and `waiter` is the id of a waiting request.
+--
+-- Each request belongs to the session of its node, which the node renews with lock.renew_session. If the node dies, its session
+-- expires and its requests are dropped. When a request can have the lock, it gets a turn: a short time in which the lock is
+-- reserved for it (see lock/lib/turns).
 local Clock = require("lib.clock")
 
 local WaitQueue = {}
 
--- How long a turn may stay unused, and how long the notice of it is kept for the node.
+-- How long a node has to claim the lock in its request's turn, and how long notices are kept.
 WaitQueue.turn_ms, WaitQueue.notice_keep_ms = 2000, 60000
 
--- Sentinel values of turn_ends_at. not_notified: the request has not been notified of a turn yet. has_responded: it has
--- responded, and waits for its turn in the queues of other locks, for as long as its session lasts.
+-- Sentinel values of turn_ends_at. not_notified means that the request has no turn yet. has_responded means that a request for
+-- several locks has its turn here, but waits for another lock. It keeps this turn for as long as its session lasts.
 WaitQueue.not_notified, WaitQueue.has_responded = "0", "1"
 
--- Two fields of the hash `waiter_info` are not requests. This one has the latest time at which the nodes with waiting requests
--- will check the lock again. They were given this time when they last checked, and are notified if the lock becomes free earlier.
+-- Two fields of the hash `waiter_info` are not requests. This one has the latest time at which a node plans to check the lock
+-- again. If the lock becomes free earlier, the nodes must be woken.
 WaitQueue.next_check_field = ""
--- This one exists while requests for a semaphore wait: it has their limit and their number.
+-- The other exists while requests for a semaphore wait. Its value is "<limit> <number of requests>".
 local limit_field = "limit"
 
--- Takes the place of a request's value that Redis has evicted. Its session never exists.
+-- Stands in for a request's record that Redis has evicted. Its session never exists.
 WaitQueue.evicted_waiter = "0 exclusive 0 0  "
 
--- A waiting request. Its score in the sorted set `waiters` is its place in the queue. The hash `waiter_info` has, under its id:
---   <session> <mode> <permits> <turn_ends_at> <fingerprint> <owner>
--- session: of its node; the request waits for as long as the session lasts
--- mode: exclusive, shared, semaphore, or upgrade: an upgrade of a shared hold comes before all other requests
--- permits: of a semaphore, else 0
--- fingerprint: of the request
+-- Parses the record of a waiting request. The sorted set `waiters` orders the ids, and the hash `waiter_info` maps each id to
+-- "<session> <mode> <permits> <turn_ends_at> <fingerprint> <owner>":
+--   mode          exclusive, shared, semaphore or upgrade. An upgrade of a shared hold waits ahead of all other requests
+--   permits       how many permits of a semaphore it wants, else 0
+--   turn_ends_at  when its turn expires, or one of the sentinels above
+--   fingerprint   a hash of the request, which detects a reused request id (see lib/idempotency)
 --
 -- A request for several locks of the partition has the same id in all their queues.
 function WaitQueue.parse_waiter(info)
@@ -36,7 +41,8 @@ function WaitQueue.write_waiter(lock, waiter, session, mode, permits, turn_ends_
   redis.call("HSET", lock.waiter_info, waiter, info)
 end
 
--- The limit and the number of the waiting requests for a semaphore. While they wait, the semaphore keeps this limit.
+-- Returns the semaphore limit that the waiting requests asked for (nil if none waits), and their number. The limit cannot change
+-- while they wait.
 function WaitQueue.waiting_limit(lock)
   local limit, number = string.match(redis.call("HGET", lock.waiter_info, limit_field) or "", "^(%d+) (%d+)$")
   return tonumber(limit), tonumber(number or 0)
@@ -48,24 +54,24 @@ function WaitQueue.count_semaphore_waiter(lock, limit)
   redis.call("HSET", lock.waiter_info, limit_field, limit .. " " .. (number + 1))
 end
 
--- Puts a request at the end of the queue. Returns the id of the one before it; empty if there is none. The score is the time in
--- microseconds, but always behind the last request. So a place is never used twice, and the youngest request can be recognized.
+-- Appends a request to the queue. Returns the id of the request before it, or "". The score is the time in microseconds, raised
+-- if necessary to exceed the last request's score. So scores are unique, and also show which request is the youngest.
 function WaitQueue.join(lock, waiter)
   local last = redis.call("ZRANGE", lock.waiters, -1, -1, "WITHSCORES")
-  local last_waiter, last_place = last[1] or "", last[2] or 0
+  local last_waiter, last_score = last[1] or "", last[2] or 0
   local ms_digits, us_of_second = Clock.now_digits()
   local now_us = ms_digits .. string.sub(us_of_second, -3)
-  redis.call("ZADD", lock.waiters, string.format("%.0f", math.max(last_place + 1, now_us)), waiter)
+  redis.call("ZADD", lock.waiters, string.format("%.0f", math.max(last_score + 1, now_us)), waiter)
   return last_waiter
 end
 
--- Keeps a node's waiting requests for session_ms from now, or longer if the node renews its session.
+-- Makes a node's session, and with it the node's waiting requests, last for session_ms from now.
 function WaitQueue.keep_session(lock, session, session_ms, now_ms)
   redis.call("ZADD", lock.sessions, now_ms + session_ms, session)
   redis.call("PEXPIRE", lock.sessions, session_ms)
 end
 
--- If all nodes with waiting requests die, the queue expires when the longest wait would have ended.
+-- Extends the queue's TTL to at least keep_ms. If all nodes die, the queue expires when the longest wait would have ended.
 function WaitQueue.keep(lock, keep_ms)
   if redis.call("PTTL", lock.waiters) < keep_ms then
     redis.call("PEXPIRE", lock.waiters, keep_ms)
@@ -93,9 +99,9 @@ function WaitQueue.forget_if_empty(lock)
   end
 end
 
--- A notice for the node of a waiting request, in the partition's hash `granted` under "<waiter> <lock>" until the node has
--- acted on it. It has the time until which the turn may stay unused, the session, and, if the wait was ended, the reason (see
--- lock.end_deadlocked_wait).
+-- Parses a notice. A Pub/Sub message can be lost, so each notice is also stored in the partition's hash `granted` until the node
+-- has acted on it. Its field is "<waiter> <hold key>", and its value "<turn_ends_at> <session> <why>". `why` is empty for a turn,
+-- and otherwise the reason why the wait was ended (see lock.end_deadlocked_wait).
 function WaitQueue.parse_notice(field, notice)
   local waiter, hold = string.match(field, "^(%S+) (.*)$")
   local turn_ends_at, session, why = string.match(notice, "^(%d+) (%x+) (%S*)$")
@@ -110,7 +116,7 @@ function WaitQueue.notify(lock, waiter, session, why, now_ms, wake_channel)
   redis.pcall("PUBLISH", wake_channel .. ":" .. session, waiter .. " " .. why)
 end
 
--- Removes the notice: the request has responded or left.
+-- Removes a request's notice, once its node has responded or the request has left the queue.
 function WaitQueue.forget_notice(lock, waiter)
   redis.call("HDEL", lock.granted, waiter .. " " .. lock.hold)
 end
