@@ -9,6 +9,9 @@
 --   FENCE_MISSING: the version counter was lost
 -- Complexity: O(log n) of n names; Redis frees the index of an earlier generation in the background
 -- Retry: safe with the same build
+
+-- The first step of building the index (see cache/lib/key_index). The node then scans Redis for the cache keys that already
+-- exist, and adds them with cache.index_keys.
 local KeyIndex = require("cache.lib.key_index")
 local CounterLoss = require("lib.counter_loss")
 local Fence = require("lib.fence")

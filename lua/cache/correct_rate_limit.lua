@@ -1,6 +1,6 @@
 --- cache.correct_rate_limit: change the cost of an earlier admission to a sliding window.
--- Promises: a charge always counts, at the later of now and the last reservation. A refund comes only out of the time slot of the
---   admission, and only for keep_ms after it. Its outcome lasts longer, so a request id refunds once. No reservation moves.
+-- Promises: an extra charge always counts, from now or from the last reservation if that is later. A refund comes only out of the
+--   admission's own log entry, and only within keep_ms of the admission. A request id refunds once. No reservation moves.
 -- KEYS: fence rate_window outcome?
 -- ARGV:
 --   per_ms: length of the window, ms; the same in all calls for one log
@@ -10,6 +10,8 @@
 -- Replies:
 --   OK applied: the part of the change that was made
 -- Complexity: O(1): a log has about 50 entries at most
+
+-- Called when a client was admitted with an estimated cost and now knows the real one. lib/sliding_window describes the log.
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
@@ -34,6 +36,7 @@ elseif change < 0 and refundable_for_ms > 0 then
   local refunded = SlidingWindow.store_refund(KEYS.rate_window, window, admitted_ms, -change)
   if refunded > 0 then
     applied = -refunded
+    -- Keep the outcome for as long as a refund is possible, so that a late retry cannot refund again.
     keep_ms = math.max(keep_ms, refundable_for_ms + ttl_margin_ms)
   end
 end

@@ -3,7 +3,7 @@
 --   and from the index of names, also if it had expired. Members whose keys are gone or no longer evictable leave the eviction
 --   index. Works when Redis is out of memory.
 -- KEYS: fence versions names evictable evictable_tags part+
---   part: each key, followed by the keys of its tags
+--   part: each Redis key to evict, followed by the Redis keys of its tags
 -- ARGV:
 --   used_until_ms: keys that were used after this Redis time stay; 0 = evict nothing, only clean the indexes
 --   tag_count+: how many tags follow this key
@@ -11,6 +11,9 @@
 --   OK evicted unlisted: how many values were evicted, and how many of the keys are no longer in the eviction index
 -- Complexity: O(n t log m) with n keys, at most 1000, of m members, and t tags each
 -- Retry: safe: a retry finds the keys removed
+
+-- A node calls this with candidates from cache.list_evictable, to free memory or to drop expired keys from the index (see
+-- cache/lib/evictable). A candidate may have been used or replaced since it was listed, so each is checked again.
 local Entry = require("cache.lib.entry")
 local Evictable = require("cache.lib.evictable")
 local KeyIndex = require("cache.lib.key_index")
@@ -25,10 +28,11 @@ if refusal then
   return refusal
 end
 local index, now_ms, evicted, unlisted = KEYS.evictable, Clock.now_ms(), 0, 0
--- When its memory is full, Redis refuses ZADD only as the first write of a script.
+-- This write changes nothing, but lets the script run above maxmemory (see lib/memory).
 redis.call("ZREM", index, "")
 
--- Returns what has become of the value: evicted, kept, missing or not_evictable.
+-- Evicts a cache value if that is allowed, and returns "evicted", "kept", "missing" or "not_evictable". A value that a caller is
+-- recomputing under a fill lease is kept, and counts as used now.
 local function evict_value(entry, member, score, is_unused)
   local head = Entry.read_head(entry)
   local evictable_from = Entry.evictable_from(head)
@@ -69,6 +73,7 @@ for item = FIRST.tag_count, #ARGV do
       unlisted = unlisted + redis.call("ZREM", index, member)
     end
   elseif is_unused or redis.call("EXISTS", key) == 0 then
+    -- The member is a request's outcome or a job's stream, of which no node has a copy.
     redis.call("UNLINK", key)
     unlisted = unlisted + redis.call("ZREM", index, member)
   end

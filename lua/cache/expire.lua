@@ -1,6 +1,6 @@
 --- cache.expire: set a new lifetime for a value, or none, and notify all near caches.
--- Promises: the same as a put of the value that the key has. The version is new, because a copy keeps the lifetime of its
---   version. An evictable value stays evictable if it still expires.
+-- Promises: the same as a put of the current value. The value gets a new version, because a near cache does not update the
+--   lifetime of a version that it has. An evictable value stays evictable if it still expires.
 -- KEYS: fence versions entry names outcome? tag+
 -- ARGV:
 --   ttl_ms=0: lifetime from now, ms; 0 = it does not expire

@@ -8,6 +8,9 @@
 --   FENCE_MISSING: the version counter was lost
 -- Complexity: O(n) with n entries, at most 1000
 -- Retry: read-only
+
+-- Each node keeps copies of values in its near cache, and learns of writes through Pub/Sub, which can lose messages. So it
+-- verifies its copies with this script, which transfers no values.
 local Entry = require("cache.lib.entry")
 local Fence = require("lib.fence")
 

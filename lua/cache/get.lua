@@ -5,9 +5,9 @@
 -- ARGV:
 --   known?+: version of the caller's copy of this entry, empty = it has none
 -- Replies:
---   OK counter:digits entries[entry:bytes left_ms]: for each key in order: its entry ("" = no fresh value, "=" = the caller's
---     copy is current), and its remaining lifetime in ms (-1 = it does not expire, or the caller's copy is current: its
---     lifetime does not change)
+--   OK counter:digits entries[entry:bytes left_ms]: one record for each cache key, in order. `entry` is as in cache/lib/entry, or
+--     "" if there is no fresh value, or "=" if the caller's copy is current. left_ms is the remaining lifetime, or -1 if the
+--     value does not expire or is not sent
 --   FENCE_MISSING: the version counter was lost
 -- Complexity: O(n) with n entries, at most 1000
 -- Retry: read-only
@@ -15,7 +15,7 @@ local CacheReply = require("cache.lib.cache_reply")
 local Entry = require("cache.lib.entry")
 local Fence = require("lib.fence")
 
--- The counter and the entries are read by one command: a second one would cost more than everything else here.
+-- One MGET reads the fence, the counter and the entries, because a second command would cost more than everything else here.
 local found = redis.call("MGET", KEYS.fence, KEYS.versions, unpack(KEYS, FIRST.entry))
 local installed, counter = found[1], found[2]
 local refusal = Fence.refusal(installed, ARGV.fence) or not counter and { FENCE_MISSING }

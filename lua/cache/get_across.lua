@@ -1,17 +1,17 @@
 --- cache.get_across: read small values of any partitions in one call. Redis Cluster refuses it, because its keys are in several
---   slots.
+--   hash slots.
 -- Promises: changes nothing. The values are the latest ones, all read at one moment.
 -- KEYS: fence entry_fence+ entry+
 -- ARGV:
 --   bytes_max: how large the entries may be together
 -- Replies:
---   OK entries:bytes[]: for each key in order, its entry ("" = no fresh value). None at all if the values are too large, or the
---     partition of a key does not have the caller's fence: call cache.get for each partition instead
+--   OK entries:bytes[]: the entry of each cache key, in order ("" = no fresh value). The list is empty if the values are too
+--     large, or if one partition has another fence. Then call cache.get for each partition
 -- Complexity: O(n) with n entries, at most 100
 -- Retry: read-only
 local Entry = require("cache.lib.entry")
 
--- Eight values and their fences at a time, because more could stall Redis if they are large.
+-- Each MGET reads only eight entries and their fences. Sizes are unknown in advance, and many large values would stall Redis.
 local reply, bytes_left, keys_at_once = { OK }, tonumber(ARGV.bytes_max), 16
 for first = FIRST.entry_fence, #KEYS, keys_at_once do
   local found = redis.call("MGET", unpack(KEYS, first, math.min(first + keys_at_once - 1, #KEYS)))

@@ -6,11 +6,14 @@
 --   bytes_max=0: the values that are sent have at most this many bytes together, even if that leaves all out; 0 = no such limit
 --   known?+: version of the caller's copy of this entry, empty = it has none
 -- Replies:
---   OK counter:digits entries[entry:bytes left_ms]: as for cache.get, so left_ms is the value's remaining lifetime. The entry
---     "?" = left out, because the budget is spent. With bytes_max, such an entry has its value's size in bytes in place of left_ms
+--   OK counter:digits entries[entry:bytes left_ms]: as in cache.get. The entry "?" was left out, because it exceeds the budget.
+--     If bytes_max is set, the left_ms of such an entry is the size of its value in bytes
 --   FENCE_MISSING: the version counter was lost
 -- Complexity: O(n) with n entries, at most 1000
 -- Retry: read-only
+
+-- A script blocks Redis while it runs, so reading many large values at once would delay all other clients. Unlike cache.get, this
+-- script first reads only the head of each entry (see cache/lib/entry), and fetches values until its budget of bytes is spent.
 local CacheReply = require("cache.lib.cache_reply")
 local Entry = require("cache.lib.entry")
 local Fence = require("lib.fence")
@@ -24,7 +27,8 @@ if refusal then
 end
 local reply, read_bytes, bytes_max = { OK, counter }, 0, tonumber(ARGV.bytes_max)
 
--- The length of a text, by bisection. STRLEN would need a permission that the Redis users of earlier releases lack.
+-- Finds the length of a Redis string by binary search. STRLEN is not used, because ACL users that were set up for earlier
+-- releases may not run it.
 local function length_of(key)
   local length, step = 0, 1048576
   while step >= 1 do

@@ -6,8 +6,11 @@
 --   build: the id given to cache.begin_key_index
 --   is_last=0: 1 = the search is finished, so the index is complete; 0 = more keys follow
 -- Replies:
---   OK is_known: 0 = the index was started again, so the caller must start its build again, too
+--   OK is_known: 1 = the keys are added; 0 = the index was reset, so the caller must restart its build
 -- Complexity: O(n log m) with n keys, at most 1000, of m names
+
+-- After cache.begin_key_index, the node scans Redis for existing cache keys, and calls this with each page that it finds (see
+-- cache/lib/key_index).
 local KeyIndex = require("cache.lib.key_index")
 
 local names, mark = KEYS.names, KeyIndex.build_prefix .. ARGV.build

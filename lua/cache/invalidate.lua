@@ -4,7 +4,7 @@
 -- KEYS: fence versions outcome? entry+
 -- ARGV:
 --   if_version?: the version the value must have, empty = any
---   fill_token?: token of a lease from cache.get_or_lease: only that lease ends, and a value stays; empty = none
+--   fill_token?: token from cache.get_or_lease. If it is given, only that lease ends, and no value is removed
 -- Replies:
 --   OK removed: how many of the keys existed
 --   VERSION_MISMATCH version:digits: the key has this version, 0 = it does not exist

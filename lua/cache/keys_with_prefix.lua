@@ -6,8 +6,8 @@
 --   after?: the last name of the previous reply, empty = from the beginning
 --   max: maximum number of names in the reply
 -- Replies:
---   OK is_whole counter:digits names:bytes[]: is_whole: 0 = the index is not complete (see cache.begin_key_index), and no names
---     are listed; counter: version of the last write before this call
+--   OK is_whole counter:digits names:bytes[]: is_whole = 0 if the index is incomplete, and then no names are listed (see
+--     cache.begin_key_index). counter is the version of the last write before this call
 --   FENCE_MISSING: the version counter was lost
 -- Complexity: O(log n + max) of n names
 -- Retry: read-only
@@ -25,7 +25,8 @@ local names, prefix, after = KEYS.names, ARGV.prefix, ARGV.after
 if not (KeyIndex.are_names_kept(counter) and redis.call("ZSCORE", names, KeyIndex.complete_member)) then
   return { OK, 0, counter }
 end
--- These are bounds for a search: no name begins with a byte below the space, and UTF-8 has no byte 255.
+-- Without a prefix, the range starts at the space, which skips the index's special members (see cache/lib/key_index). It ends at
+-- the prefix plus byte 255, which sorts after every name with that prefix, because UTF-8 never has that byte.
 local from = after ~= "" and "(" .. after or "[" .. (prefix ~= "" and prefix or " ")
 local reply = { OK, 1, counter }
 for _, name in ipairs(redis.call("ZRANGEBYLEX", names, from, "(" .. prefix .. "\255", "LIMIT", 0, ARGV.max)) do

@@ -4,9 +4,9 @@
 -- ARGV:
 --   offset=0: number of members to skip
 --   max: maximum number of members in the reply, at most 1000
---   only_streams?: 1 = begin at the first stream, in place of the offset
+--   only_streams?: 1 = ignore the offset, and begin at the first job stream
 -- Replies:
---   OK members[member:bytes used_ms size_bytes tags:bytes]: see cache/lib/evictable; tags: separated by newlines
+--   OK members[member:bytes used_ms size_bytes tags:bytes]: see cache/lib/evictable. The tags are separated by newlines
 -- Complexity: O(log n + max) of n members
 -- Retry: read-only
 local Evictable = require("cache.lib.evictable")

@@ -7,10 +7,13 @@
 --   ttl_ms=0: lifetime, ms; 0 = it does not expire
 --   if_version?: the version the key must have, 0 = it must not exist, empty = any
 -- Replies:
---   OK version: the value is stored; 0 = it is not, because the partition has an index of its keys: call cache.put_with_options
---     instead
+--   OK version: the value is stored with this version. 0 = nothing was stored, because the partition has an index of its cache
+--     keys: call cache.put_with_options instead
 --   VERSION_MISMATCH version:digits: the key has this version, 0 = it does not exist
 -- Complexity: O(1)
+
+-- The put without options, and the most frequent write. To be fast, it takes as few Redis keys as possible and inlines small
+-- functions. cache/lib/entry describes what it stores, and the message to the near caches (the nodes' copies of values).
 local CacheReply = require("cache.lib.cache_reply")
 local Entry = require("cache.lib.entry")
 local KeyIndex = require("cache.lib.key_index")
@@ -34,17 +37,18 @@ if ARGV.if_version ~= "" then
     return { VERSION_MISMATCH, mismatch }
   end
 end
--- This inlines CounterLoss.is_lost.
+-- Refuse if Redis has lost the version counter. This inlines CounterLoss.is_lost.
 if not counter or counter - string.match(ARGV.fence, Fence.generation_pattern) * CounterLoss.counts_per_generation < 0 then
   return { FENCE_MISSING }
 end
--- This inlines KeyIndex.are_names_kept.
+-- This script cannot update an index of cache keys, because it lacks that Redis key. This inlines KeyIndex.are_names_kept.
 if counter % CounterLoss.counts_per_generation >= KeyIndex.names_mark then
   return { OK, CacheReply.use_put_with_options }
 end
 local version, numeral = redis.call("INCR", KEYS.versions), redis.call("GET", KEYS.versions)
 Entry.write(KEYS.entry, numeral, numeral .. Entry.value_prefix .. ARGV.value, ARGV.ttl_ms, ARGV.channel)
 if ARGV.fingerprint == "" then
+  -- A bare number is the cheaper form of the reply { OK, version }.
   return version
 end
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, version })

@@ -1,5 +1,5 @@
 --- cache.put_combined: store the values of several concurrent puts, of any partitions, under one request id. Redis Cluster
---   refuses it, because its keys are in several slots.
+--   refuses it, because its keys are in several hash slots.
 -- Promises: the same as cache.put for each value, in order. Either all are stored, or none.
 -- KEYS: fence outcome? entry_fence+ entry_versions+ entry_names+ entry+
 -- ARGV:
@@ -27,6 +27,7 @@ end
 -- Each put has the same number of keys and arguments. `index` counts the puts from 0.
 local keys_per_put, args_per_put = 4, 2
 local last_index = (#KEYS - FIRST.entry) / keys_per_put
+-- Before the first write, check the fence and the version counter of every put's partition, with one MGET.
 local guard_keys = {}
 for index = 0, last_index do
   guard_keys[2 * index + 1] = KEYS[FIRST.entry_fence + keys_per_put * index]

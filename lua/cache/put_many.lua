@@ -3,13 +3,13 @@
 -- KEYS: fence versions names evictable outcome? entry+
 -- ARGV:
 --   evictable=0: 1 = the values, and the outcome of the request, may be evicted (see cache/lib/evictable)
---   skip=0: 1 = there is no room: after the same checks, remove the old value instead of storing one. No outcome is kept
+--   skip=0: 1 = memory is short: run the checks, then remove the old value and store nothing, not even an outcome
 --   value+: opaque bytes
 --   ttl_ms=0+: lifetime, ms; 0 = it does not expire
 --   if_version?+: the version the key must have, 0 = it must not exist, empty = any
 -- Replies:
---   OK results[is_stored version]: for each entry in order: 1 and its new version (0 = skipped), or 0 and the version that it
---     has (0 = no value)
+--   OK results[is_stored version]: one record for each entry, in order. It is 1 and the new version (0 = skipped), or, if
+--     if_version does not match, 0 and the current version (0 = no value)
 -- Complexity: O(n) with n entries, at most 1000
 local CacheReply = require("cache.lib.cache_reply")
 local Entry = require("cache.lib.entry")

@@ -1,6 +1,6 @@
 --- cache.put_with_options: store a value with tags, a stale period or a fill token, or an absence record (there is no value).
--- Promises: the same as cache.put. With fill_token, the value is stored only if that fill lease is the key's latest or a refresh.
---   Since its grant, only earlier refreshes may have written the key, and neither the key nor one of the tags was removed.
+-- Promises: the same as cache.put. With fill_token, the value is stored only if that lease is the latest or a refresh. It is
+--   refused if, since the grant, the cache key or a tag was removed, or anything but an earlier refresh wrote the cache key.
 -- KEYS: fence versions entry names evictable evictable_tags outcome? tag+
 -- ARGV:
 --   value?: opaque bytes, empty = store an absence record
@@ -10,19 +10,26 @@
 --   fill_token?: token of a lease from cache.get_or_lease, empty = none
 --   name?: name of the key, only if there are tags
 --   evictable=0: 1 = the value, and the outcome of the request, may be evicted (see cache/lib/evictable)
---   skip=0: 1 = there is no room: after the same checks, remove the old value instead of storing one. No outcome is kept
---   fingerprint?: of the request, empty without a request id. It is listed to keep its position
+--   skip=0: 1 = memory is short: run the checks, then remove the old value and store nothing, not even an outcome
+--   fingerprint?: hash of the request, empty without a request id. It is listed here to keep its position
 --   keep_ms?: how long the outcome is kept, ms
---   keep_ttl=0: 1 = the lifetime and the stale period of a fresh value stay, and ttl_ms applies only if there is none
---   guarded=0: 1 = a put of get_or_put. It stores no computing time, so no reader refreshes the value early.
---     Without fill_token, a value only replaces an absence record, and an absence record only frees the waiters of a refused fill
+--   keep_ttl=0: 1 = keep the lifetime and the stale period of the current value. ttl_ms applies only if no value is fresh
+--   guarded=0: 1 = the put comes from get_or_put. It stores no computing time, so no reader refreshes the value early
 -- Replies:
---   OK version: stored; 0 = skipped
+--   OK version: the value is stored with this version; 0 = it was skipped
 --   VERSION_MISMATCH version:digits: the key has this version, 0 = it does not exist
---   FILL_SUPERSEDED: the lease expired, a later one has replaced it, the key was written or removed, or a tag
---     was removed. For a guarded put without a token: a value finds no absence record to replace, or an absence record finds a refresh
---   KEY_ABSENT: with keep_ttl and without ttl_ms, there is no fresh value
+--   FILL_SUPERSEDED: the lease expired or was replaced, the cache key was written or removed, or a tag was removed. It is also
+--     the refusal of a guarded put without a token
+--   KEY_ABSENT: keep_ttl is set without ttl_ms, and there is no fresh value
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each
+
+-- Handles every single put that cache.put cannot. Its main use is to complete a fill: a caller got a lease from
+-- cache.get_or_lease, has computed the value, and now stores it (see cache/lib/fill_lease). If the cache key was invalidated
+-- meanwhile, the value may be out of date, and is refused.
+--
+-- The client's get_or_put also sends two kinds of "guarded" put without a lease:
+-- * A value, after it has read an absence record. The value is stored only if such a record is still there.
+-- * An absence record, after its fill was refused. This releases the readers that wait for the fill, unless a refresh runs.
 local CacheReply = require("cache.lib.cache_reply")
 local Entry = require("cache.lib.entry")
 local Evictable = require("cache.lib.evictable")
@@ -54,14 +61,15 @@ if fill_token ~= "" then
   old_head = Entry.read_head(entry)
   lease_state = FillLease.state(fill_token, Entry.fill_token(old_head))
 end
--- get_or_put sends the version that it has read, which an earlier refresh may have replaced.
+-- A guarded put with a valid lease ignores if_version. It names the version that get_or_put has read, and an earlier refresh may
+-- have replaced that version without ending the lease.
 if ARGV.if_version ~= "" and not (is_guarded and lease_state) then
   local mismatch = Entry.version_against(entry, ARGV.if_version)
   if mismatch then
     return { VERSION_MISMATCH, mismatch }
   end
 end
-local kept_token -- stays in the entry, so that other refreshes may still store their values
+local kept_token -- the token to leave in the entry, so that other refreshes may still store their values
 if fill_token ~= "" then
   if not lease_state then
     return { FILL_SUPERSEDED }
@@ -87,14 +95,15 @@ if CounterLoss.is_lost(counter, ARGV.fence) then
   return { FENCE_MISSING }
 end
 
--- End a fill whose tags were removed since its lease was granted.
+-- Refuse the fill, and end its lease, if one of its tags was invalidated after the lease was granted.
 local lease_age_ms = 0
 if fill_token ~= "" then
   lease_age_ms = math.max(Clock.now_ms() - string.match(fill_token, FillLease.time_pattern), 0)
-  local lease_version = string.match(fill_token, FillLease.version_pattern) or "0" -- a token of layout 2 has no version
+  -- A token from the scripts of data layout 2 has no version.
+  local lease_version = string.match(fill_token, FillLease.version_pattern) or "0"
   for at = FIRST.tag, #KEYS do
     local removed_at_version = redis.call("ZSCORE", KEYS[at], Entry.tag_removed)
-    -- A tag records its removal only for the time of the longest lease, so an older lease may have missed one.
+    -- A tag remembers its removal only for the maximum length of a lease. An older lease may have missed one, and is refused too.
     if lease_age_ms > Limits.fill_ms_max or (removed_at_version and removed_at_version - lease_version > 0) then
       FillLease.release(entry, fill_token, KEYS.versions, ARGV.channel)
       return { FILL_SUPERSEDED }
@@ -123,11 +132,13 @@ if ARGV.keep_ttl == "1" then
   end
 end
 if frees_waiters then
-  -- This record follows a removal, so no guarded value may replace it. A fresh_until distinguishes it from a plain record.
+  -- This absence record follows a removal, so a guarded value that was computed earlier must not replace it. With a fresh_until,
+  -- the record does not match Entry.plain_absence_pattern above.
   fresh_until = Clock.now_ms() + ttl_ms
 end
 if kept_token and kept_ms ~= Entry.no_expiry then
-  -- The key must last as long as the other leases, but that must not keep its value fresh for longer.
+  -- The Redis key must last as long as the other leases, whose token it holds. If that extends its TTL, fresh_until makes the
+  -- value go stale at the requested time.
   local left_ms = redis.call("PTTL", entry)
   local leases_ms = left_ms < 0 and Limits.fill_ms_max or math.min(left_ms, Limits.fill_ms_max)
   if kept_ms < leases_ms then
@@ -153,7 +164,7 @@ end
 KeyIndex.keep_name(counter, KEYS.names, entry)
 Entry.write(entry, numeral, head .. evictable_mark .. Entry.value_prefix .. value, kept_ms, ARGV.channel)
 
--- List it for eviction, and in its tags.
+-- Add the entry to the eviction index and to its tags.
 if is_evictable then
   local now_ms = Clock.now_ms()
   Evictable.add(KEYS.evictable, entry, #value, now_ms)
@@ -162,7 +173,7 @@ if is_evictable then
   end
 end
 if #KEYS >= FIRST.tag then
-  -- An evictable entry also lists its tags in `evictable_tags`, without their prefix.
+  -- The tags of an evictable entry are also listed in `evictable_tags`, so that cache.evict can remove the entry from them.
   local index, tags = KEYS.evictable, {}
   for at = FIRST.tag, #KEYS do
     Entry.give_tag(KEYS[at], ARGV.name, numeral, kept_ms)

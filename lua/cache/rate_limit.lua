@@ -1,29 +1,34 @@
---- cache.rate_limit: admit a cost to a sliding window, if it has room, or reserve the earliest time at which it has.
--- Promises: no window of per_ms admits more than the limit of its last admission. A refusal, and a cost of 0, change nothing.
---   Nothing is admitted or reserved before an earlier reservation. The log expires when none of it counts any more.
+--- cache.rate_limit: admit a cost to a sliding window if it has room, or reserve the earliest time at which it will.
+-- Promises: no period of per_ms admits more than the limit that its last admission named. A denial or a cost of 0 changes
+--   nothing. Nothing is admitted or reserved ahead of an existing reservation. The log expires when its last entry leaves the
+--   window.
 -- KEYS: fence rate_window outcome?
 -- ARGV:
 --   limit: how much a window admits
 --   per_ms: length of the window, ms; the same in all calls for one log
---   cost: at most the limit
---   is_short_of_memory?: 1 = no new log may begin, empty = it may
+--   cost: how much to admit, at most the limit
+--   is_short_of_memory?: 1 = do not create a new log
 --   reserve_within_ms?: how far ahead the cost may be reserved; empty = not at all
---   fingerprint?: of the request, empty without a request id. It is listed to keep its position
+--   fingerprint?: hash of the request, empty without a request id. It is listed here to keep its position
 --   keep_ms?: how long the outcome is kept, ms
 --   with_time?: 1 = the reply to an admission has delay_ms and admitted_ms; empty = only a reservation has delay_ms
 -- Replies:
---   OK is_allowed remaining retry_after_ms delay_ms? admitted_ms?: is_allowed = 1 if the cost was admitted or reserved; how much
---     the window admits now, or at the reserved time; how long it takes until it admits a cost that it has refused; the time that
---     is left until the reserved one; the time at which the cost counts, 0 = unknown
---   STORE_NEARLY_FULL: there is no log, and none may begin
+--   OK is_allowed remaining retry_after_ms delay_ms? admitted_ms?: is_allowed = 1 if the cost was admitted or reserved. remaining
+--     is the room left now, or at the reserved time. retry_after_ms is the wait until a denied cost fits, and delay_ms the wait
+--     until the reserved time. admitted_ms is the time at which the cost counts, 0 = unknown
+--   STORE_NEARLY_FULL: the limit has no log yet, and memory is too short to create one
 -- Complexity: O(1): a log has about 50 entries at most
+
+-- The Redis key `rate_window` holds the log of recent admissions. lib/sliding_window describes it, and how reservations work.
 local Admission = require("cache.lib.admission")
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
 local SlidingWindow = require("lib.sliding_window")
 
-local remaining_at, reserved_at = 3, 5 -- in a kept reply, which has the reserved time in place of delay_ms
+-- Positions in the reply that is stored for retries. It has the reserved time instead of delay_ms, so that a retry can compute
+-- how much of the delay is left.
+local remaining_at, reserved_at = 3, 5
 local now_ms = Clock.now_ms()
 
 local function admission_reply(remaining, reserved_ms, admitted_ms)

@@ -1,4 +1,4 @@
---- cache.rate_limits: admit costs to several sliding windows at one time: now, or the earliest at which all have room.
+--- cache.rate_limits: admit costs to several sliding windows together, now or at the earliest time at which all have room.
 -- Promises: those of cache.rate_limit, for each log. All logs record their cost at the same time, or none does. A limit with a
 --   cost of 0 is only read, and delays nothing.
 -- KEYS: fence outcome? rate_window+
@@ -6,12 +6,12 @@
 --   reserve_within_ms?: how far ahead the costs may be reserved; empty = not at all
 --   limit+: how much a window admits
 --   per_ms+: length of the window, ms; the same in all calls for one log
---   cost+: at most the limit
---   is_short_of_memory?+: 1 = this log may not begin, empty = it may
+--   cost+: how much to admit, at most the limit
+--   is_short_of_memory?+: 1 = do not create a new log
 -- Replies:
---   OK is_allowed wait_ms remaining[]: is_allowed = 1 if the costs were admitted or reserved; the time that is left until all
---     windows have room for them; how much each window admits now, or at the time that was reserved in it
---   STORE_NEARLY_FULL: a log is missing, and may not begin
+--   OK is_allowed wait_ms remaining[]: is_allowed = 1 if the costs were admitted or reserved. wait_ms is the time until all
+--     windows have room for them. remaining is the room left in each window now, or at the reserved time
+--   STORE_NEARLY_FULL: a limit has no log yet, and memory is too short to create one
 -- Complexity: O(n) with n different logs, at most 8, of about 50 entries each
 local Admission = require("cache.lib.admission")
 

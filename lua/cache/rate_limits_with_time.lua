@@ -1,17 +1,20 @@
---- cache.rate_limits_with_time: cache.rate_limits, and the time that a correction needs.
--- Promises: those of cache.rate_limits, with the same outcomes. The public reply of that script ends with a list, so it cannot grow.
+--- cache.rate_limits_with_time: like cache.rate_limits, but also return the time of the admission.
+-- Promises: those of cache.rate_limits. The two scripts store the same outcomes, so either can handle a retry.
 -- KEYS: fence outcome? rate_window+
 -- ARGV:
 --   reserve_within_ms?: how far ahead the costs may be reserved; empty = not at all
 --   limit+: how much a window admits
 --   per_ms+: length of the window, ms; the same in all calls for one log
---   cost+: at most the limit
---   is_short_of_memory?+: 1 = this log may not begin, empty = it may
+--   cost+: how much to admit, at most the limit
+--   is_short_of_memory?+: 1 = do not create a new log
 -- Replies:
---   OK is_allowed wait_ms admitted_ms remaining[]: as in cache.rate_limits; admitted_ms = the time at which the costs count, or 0
---     if none does or the time is unknown
---   STORE_NEARLY_FULL: a log is missing, and may not begin
+--   OK is_allowed wait_ms admitted_ms remaining[]: as in cache.rate_limits. admitted_ms is the time at which the costs count, or
+--     0 if nothing was charged or the time is unknown
+--   STORE_NEARLY_FULL: a limit has no log yet, and memory is too short to create one
 -- Complexity: O(n) with n different logs, at most 8, of about 50 entries each
+
+-- cache.correct_rate_limit needs the time of the admission. This is a separate script because the reply of cache.rate_limits is
+-- public and ends with a list, so no value can be added to it.
 local Admission = require("cache.lib.admission")
 
 local limits = {}

@@ -5,11 +5,14 @@
 --   OK: recorded
 -- Complexity: O(n log m) with n entries, at most 1000, of m members
 -- Retry: safe: a retry records a later time
+
+-- A read does not update the eviction index (see cache/lib/evictable), and many reads never reach Redis. So each node collects
+-- the cache keys that it has served, and reports them here in batches.
 local Evictable = require("cache.lib.evictable")
 local Clock = require("lib.clock")
 
 local index, now_ms = KEYS.evictable, Clock.now_ms()
--- When its memory is full, Redis refuses ZADD only as the first write of a script.
+-- This write changes nothing, but lets the script run above maxmemory (see lib/memory).
 redis.call("ZREM", index, "")
 for at = FIRST.entry, #KEYS do
   local member = Evictable.member_of(KEYS[at], index)

@@ -3,12 +3,16 @@
 --   the tag, unless its value is kept.
 -- KEYS: fence tag versions entry+
 -- ARGV:
---   keeps_values=0: 1 = remove only the names of values that are gone or replaced
+--   keeps_values=0: 1 = remove no values, and only drop the names of expired, removed or replaced ones from the tag
 --   name+: name of the key
 -- Replies:
 --   OK removed kept?: how many values were removed, and how many were kept
 -- Complexity: O(n log m) with n keys, at most 1000, of m that have the tag
 -- Retry: safe: a retry finds the values removed
+
+-- Called with cache keys from cache.begin_tag_removal to invalidate a tag, or from cache.list_tagged to sweep it. A tag is a
+-- sorted set of cache keys, scored by the version that was tagged. A value with another version was written later, without the
+-- tag.
 local Entry = require("cache.lib.entry")
 local CounterLoss = require("lib.counter_loss")
 local Fence = require("lib.fence")
@@ -36,7 +40,8 @@ for at = FIRST.entry, #KEYS do
     redis.call("ZREM", KEYS.tag, name)
   end
 end
--- A tag without keys only guards fills, however long its keys would have lasted.
+-- If only the record of its last removal is left, the tag serves only to refuse fills that began before that removal. So it need
+-- not outlast the longest fill lease.
 if redis.call("ZCARD", KEYS.tag) == 1 and redis.call("ZSCORE", KEYS.tag, Entry.tag_removed) then
   local left_ms = redis.call("PTTL", KEYS.tag)
   if left_ms < 0 or left_ms > Limits.fill_ms_max then

@@ -9,6 +9,8 @@
 --   FENCE_MISSING: the version counter was lost
 -- Complexity: O(n log m) with n keys, at most 1000, of m names
 -- Retry: safe: a retry finds the values removed
+
+-- The second step of an invalidation by prefix. cache.keys_with_prefix supplies the cache keys, and the version counter as up_to.
 local Entry = require("cache.lib.entry")
 local FillLease = require("cache.lib.fill_lease")
 local KeyIndex = require("cache.lib.key_index")
@@ -27,7 +29,8 @@ for at = FIRST.entry, #KEYS do
   local entry = KEYS[at]
   local head = Entry.read_head(entry)
   local is_gone = head == ""
-  -- The write of one refresh leaves the leases of the others, which may have been granted before up_to.
+  -- An entry with overlapping refreshes is removed whatever its version. One refresh may have written a newer version, while
+  -- another that began before the invalidation still has its lease (see cache/lib/fill_lease).
   local ends_refreshes = up_to >= 0 and FillLease.parse_series(Entry.fill_token(head))
   if not is_gone and (ends_refreshes or tonumber(Entry.version(head)) <= up_to) then
     is_gone = true

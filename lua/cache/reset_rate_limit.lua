@@ -2,7 +2,7 @@
 -- Promises: the next cost finds an empty window. A retry does not forget what was admitted since.
 -- KEYS: fence rate_window outcome?
 -- Replies:
---   OK found?:text: there is no log now; 1 = there was one, 0 = there was none. Outcomes of earlier releases lack the value
+--   OK found?:text: the window is empty now. found is 1 if it had a log, else 0. Outcomes of earlier releases lack this value
 -- Complexity: O(1)
 local Idempotency = require("lib.idempotency")
 

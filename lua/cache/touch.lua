@@ -5,9 +5,12 @@
 --   ttl_ms: minimum remaining lifetime from now, ms
 --   name?: name of the key, only if there are tags
 -- Replies:
---   OK version left_ms: left_ms: remaining lifetime, -1 = it does not expire
+--   OK version left_ms: the value's version and its remaining lifetime, -1 = it does not expire
 --   KEY_ABSENT: there is no value, or it has expired
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each; a value with a stale period is written again
+
+-- A value can have a stale period: a time after its lifetime in which Redis keeps it for readers that accept a stale value. Its
+-- lifetime then ends at the entry's fresh_until (see cache/lib/entry), so this script moves both that time and the TTL.
 local Entry = require("cache.lib.entry")
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
@@ -24,11 +27,11 @@ local now_ms = Clock.now_ms()
 if not numeral or (fresh_until and fresh_until <= now_ms) then
   return { KEY_ABSENT }
 end
--- The remaining lifetime without the stale period. Only a value that has such a period has a fresh_until.
+-- The remaining lifetime without the stale period.
 local fresh_ms = fresh_until and fresh_until - now_ms or left_ms
 local extension_ms = fresh_ms < 0 and 0 or math.max(ARGV.ttl_ms - fresh_ms, 0)
 if extension_ms > 0 then
-  -- This is the first write, because Redis allows it above maxmemory.
+  -- PEXPIRE must be the first write, so that the script also runs above maxmemory (see lib/memory).
   redis.call("PEXPIRE", entry, string.format("%.0f", left_ms + extension_ms))
   if fresh_until then
     local stored = Entry.with_fresh_until(redis.call("GET", entry), fresh_until + extension_ms)

@@ -3,7 +3,7 @@
 --   have expired count until cache.evict removes them.
 -- KEYS: fence evictable
 -- Replies:
---   OK members size_bytes stream_bytes?: the number of the cache's members, their size together, and the size of all streams
+--   OK members size_bytes stream_bytes?: the number and total size of the cache's members, and the total size of job streams
 -- Complexity: O(log n) of n members
 -- Retry: read-only
 local Evictable = require("cache.lib.evictable")
@@ -11,7 +11,8 @@ local Clock = require("lib.clock")
 
 local index, samples_max, samples_at_once = KEYS.evictable, 32, 8
 
--- The size of the members with a rank from `from`, and below `to`.
+-- Estimates the total size of the members with ranks from `from` to `to` - 1. Their scores include their sizes (see
+-- cache/lib/evictable), so no value is read.
 local function weigh(from, to)
   local stride = math.max(math.ceil((to - from) * samples_at_once / samples_max), samples_at_once)
   local samples, sampled_bytes = 0, 0

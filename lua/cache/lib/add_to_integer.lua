@@ -1,12 +1,14 @@
--- Adds to integers in the cache.
+-- Computes the increment of a cached integer, for cache.increment and atomic.apply. It writes nothing.
 local Entry = require("cache.lib.entry")
 local Limits = require("limits")
 
 local AddToInteger = {}
 
--- Adds a number to the value of a key; a missing value counts as 0. Returns what to store behind the new version, and its
--- lifetime: an existing value keeps the lifetime that it has left, a new one gets ttl_ms (0 = it does not expire). Returns
--- nothing if the value is not an integer, or the sum has more than 53 bits.
+-- Adds `by` to the value in `stored`, the content of the Redis key `entry`. A missing or stale value counts as 0. Returns nothing
+-- if the value is not an integer, or the sum has more than 53 bits. Otherwise the results are:
+-- 1. The text to store after the new version (see cache/lib/entry).
+-- 2. Its TTL in ms, 0 = none. An existing value keeps the time that it has left, and a new one gets ttl_ms.
+-- 3. The sum, as a string.
 function AddToInteger.add(entry, stored, by, ttl_ms, now_ms)
   local value, fresh_until = Entry.fresh_value(stored, now_ms)
   local before = string.match(value or "0", "^%-?%d+$")

@@ -1,8 +1,10 @@
--- Admits costs to the sliding windows of rate limits, and keeps the time of an admission for retries.
+-- Checks a request against several rate limits, and charges its cost to all of them or none. Each limit has a log of its
+-- admissions (see lib/sliding_window).
 --
--- That time is beside the reply in an outcome. So the kept reply is one that the scripts of 0.12.0 can repeat, too.
+-- A retry must report the time of the original admission, which cache.correct_rate_limit needs. That time is stored in the
+-- request's outcome (see lib/idempotency) beside the reply and not in it, so that the scripts of 0.12.0 can repeat the reply too.
 -- Replies:
---   STORE_NEARLY_FULL: a log is missing, and may not begin
+--   STORE_NEARLY_FULL: a limit has no log yet, and memory is too short to create one
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
@@ -12,22 +14,26 @@ local Admission = {}
 
 Admission.denied, Admission.allowed = 0, 1
 Admission.args_per_limit = 4
--- Where the reply for several limits has wait_ms. The kept outcome has the reserved time there, or 0.
+-- The position of wait_ms in the reply. The stored reply has the reserved time there, or 0, so that a retry can compute how much
+-- of the wait is left.
 Admission.wait_at = 3
 local no_time = 0
 
--- The time of the admission with this outcome, or 0. Earlier releases kept only the time of a reservation, in the reply.
+-- Reads the time of the admission from a stored outcome, or 0 if it is unknown. Earlier releases stored only the time of a
+-- reservation, in the reply, which the caller passes as `reserved_ms`.
 function Admission.kept_time(outcome, reserved_ms)
   local stored = cmsgpack.unpack(redis.call("GET", outcome))
   return stored[Idempotency.admitted_at] or reserved_ms or no_time
 end
 
--- One of the limits of `admit_to_all`, from the arguments of a script.
+-- Builds one item of the list `limits` for admit_to_all. `may_begin` says whether a missing log may be created.
 function Admission.parse_limit(key, limit, per_ms, cost, is_short_of_memory)
   return { key = key, limit = tonumber(limit), per_ms = tonumber(per_ms), cost = tonumber(cost), may_begin = is_short_of_memory ~= "1" }
 end
 
--- Returns the reply of cache.rate_limits. If that is OK, also returns the time at which the costs count, or 0 if none does.
+-- Admits the costs now, or reserves the earliest time at which all limits have room, if that is within `reserve_within_ms`.
+-- Returns the reply of cache.rate_limits. After OK, it also returns the time at which the costs count, or 0 if nothing was
+-- charged.
 function Admission.admit_to_all(limits, reserve_within_ms, fence, outcome, fingerprint, keep_ms)
   local now_ms = Clock.now_ms()
   local early_reply, is_refused = Idempotency.find_outcome(outcome, fingerprint)

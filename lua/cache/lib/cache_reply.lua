@@ -1,16 +1,17 @@
 -- Values with a special meaning in the replies of cache scripts.
 local CacheReply = {}
 
--- In place of an entry: the caller's copy is current; the entry was left out, because the read budget is spent.
+-- Sent instead of an entry. `unchanged` means that the caller's copy is current, and `left_out` that the reply would be too
+-- large.
 CacheReply.unchanged, CacheReply.left_out = "=", "?"
 
--- In place of a lifetime: the value does not expire, or no value is sent.
+-- Sent instead of a lifetime if the value does not expire, or if no value is sent.
 CacheReply.no_lifetime = -1
 
--- In place of a version from cache.put: nothing was stored, and the caller must use cache.put_with_options.
+-- Sent by cache.put instead of a version: nothing was stored, and the caller must use cache.put_with_options.
 CacheReply.use_put_with_options = 0
 
--- In place of a version from the other writes: there was no room, so the old value was removed and none was stored.
+-- Sent by the other writes instead of a version: memory is short, so the old value was removed and the new one was not stored.
 CacheReply.skipped = 0
 
 return CacheReply

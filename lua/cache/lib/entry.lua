@@ -1,15 +1,22 @@
--- The stored form of a cache value: `version value`. If there is more to record, marks come between the two:
---   version~fresh_until.delta_ms.token.lease_until.absent[.e] value
--- fresh_until: Redis time in ms at which the value becomes stale, 0 = it stays fresh until it expires
--- delta_ms: how long it took to compute the value
--- token, lease_until: the fill lease of the caller that computes the next value, and when the lease ends. A
--- lease_until without a token says that the value was not stored for lack of room (see Entry.skip). A token without a
--- lease_until says that its lease has ended, but earlier refreshes may still store their values (see cache/lib/fill_lease)
--- absent: version at which it was recorded that there is no value, else 0. `version` is then 0, as it is when the entry holds
--- only a fill lease. So code that reads only the version sees a key that does not exist.
--- .e: the mark `evictable` (see cache/lib/evictable)
+-- The stored format of a cache entry, and the functions that read and write it.
 --
--- A mark that is not set is stored as 0 or as an empty text. Functions return nil for it.
+-- An entry is a Redis string, usually "<version> <value>". Every write takes a new version from the partition's counter, and
+-- publishes it to the near caches, which are the nodes' own copies of values. Some entries have further fields, called marks:
+--   <version>~<fresh_until>.<delta_ms>.<token>.<lease_until>.<absent>[.e] <value>
+--
+--   fresh_until  the Redis time in ms at which the value becomes stale, 0 = it stays fresh until it expires
+--   delta_ms     how long it took to compute the value
+--   token        the token of the fill lease: one caller's right to compute the next value (see cache/lib/fill_lease)
+--   lease_until  when that lease ends
+--   absent       the version of an absence record, which caches the fact that there is no value
+--   .e           the entry may be evicted (see cache/lib/evictable)
+--
+-- A mark that is not set is stored as 0 or as an empty text, and functions return nil for it. There are three special cases:
+-- * An absence record, or an entry with only a fill lease, begins with version 0. Code that reads only that sees a missing key.
+-- * A lease_until without a token means that a value was not stored for lack of memory (see Entry.skip).
+-- * A token without a lease_until means that the lease has ended, but earlier refreshes may still store their values.
+--
+-- In the functions, `entry` is the Redis key, `stored` is its content, and `head` is a prefix with the version and the marks.
 local Clock = require("lib.clock")
 
 local Entry = {}
@@ -17,15 +24,16 @@ local Entry = {}
 -- The parts of an entry. Frequent scripts build and match it with these constants, which cost less than a function.
 Entry.marks_prefix, Entry.value_prefix = "~", " "
 Entry.evictable_mark = ".e"
--- Marks that record nothing. They precede the mark `evictable` of a value that has no other.
+-- All marks unset. An evictable value without other marks needs these before its ".e".
 Entry.empty_marks = "~0.0..0.0"
 -- Formats fresh_until as the only mark.
 Entry.fresh_marks_format = "~%.0f.0..0.0"
 -- Formats version, fresh_until and delta_ms of a value.
 Entry.value_head_format = "%s~%.0f.%.0f..0.0"
--- Formats fresh_until, delta_ms and the version of a record that there is no value.
+-- Formats fresh_until, delta_ms and the version of an absence record.
 Entry.absent_head_format = "0~%.0f.%.0f..0.%s"
--- Matches such a record without a fresh_until. The record that frees the waiters of a refused fill has one.
+-- Matches an ordinary absence record, which has no fresh_until. One with a fresh_until may only serve to release the readers that
+-- waited for a refused fill (see cache.put_with_options).
 Entry.plain_absence_pattern = "^0~0%.%d+%.[^.]*%.%d+%.[1-9]"
 
 -- What PTTL returns for a key that does not exist.
@@ -34,8 +42,8 @@ local ttl_of_missing_key = -2
 -- Captures fresh_until, if it is set.
 local fresh_until_pattern = "^%d+~([1-9]%d*)"
 
--- An entry as a table with `version`, `value` and its marks; `absent` is named absent_version. It copies the value and creates a
--- table, so a script that needs only one mark uses a function below.
+-- Parses an entry into a table with `version`, `value` and the marks, where `absent` is named absent_version. This copies the
+-- value, so a script that needs only one mark should use one of the cheaper functions below.
 function Entry.parse(stored)
   local version, prefix, rest_at = string.match(stored, "^(%d+)(.)()")
   if prefix == Entry.value_prefix then
@@ -55,7 +63,8 @@ function Entry.parse(stored)
   }
 end
 
--- The stored form of such a table, with this fill lease in place of its own. Without the last two values it has no lease.
+-- Converts a table from Entry.parse back to a string, with the given fill lease instead of its own. Omit `token` and
+-- `lease_until` to remove the lease.
 function Entry.format_with_lease(parsed, token, lease_until)
   return (parsed.value and parsed.version or "0")
     .. Entry.marks_prefix .. (parsed.fresh_until and string.format("%.0f", parsed.fresh_until) or "0")
@@ -77,23 +86,24 @@ function Entry.fill_token(head)
   return string.match(head, "^%d+~%d+%.%d+%.([^.]+)")
 end
 
--- The time from which no fill lease protects an entry from eviction. Returns nil if it lacks the mark `evictable`.
+-- The time from which the entry may be evicted: the end of its fill lease, or 0 if it has none. Returns nil if the entry is not
+-- evictable.
 function Entry.evictable_from(head)
   return tonumber(string.match(head, "^%d+~%d+%.%d+%.[^.]*%.(%d+)%.%d+%.e "))
 end
 
--- The version of an entry that has a value, and its fresh_until. The version is nil for any other entry.
+-- Returns the entry's version and its fresh_until. Both are nil if the entry has no value.
 function Entry.parse_head(head)
   local version, mark = string.match(head, "^([1-9]%d*)([ ~])")
   return version, mark == Entry.marks_prefix and tonumber(string.match(head, fresh_until_pattern)) or nil
 end
 
--- An entry with marks that becomes stale at another time.
+-- Returns the entry with a new fresh_until. The entry must already have marks.
 function Entry.with_fresh_until(stored, fresh_until)
   return (string.gsub(stored, "~%d+", string.format("~%.0f", fresh_until), 1))
 end
 
--- The version of a value, or the one at which it was recorded that there is none; else "0".
+-- Returns the version of a value or of an absence record, and "0" for anything else.
 function Entry.version(stored)
   local version, mark = string.match(stored, "^(%d+)([ ~])")
   if mark == Entry.marks_prefix and version == "0" then
@@ -107,7 +117,7 @@ function Entry.fresh_value(stored, now_ms)
   if not stored then
     return
   end
-  -- A pattern that captured the value would take milliseconds for a large one.
+  -- The pattern captures only the value's position, because matching a large value would take milliseconds.
   local digits, value_at = string.match(stored, "^%d+~?(%d*)%S* ()")
   local fresh_until = digits ~= "" and digits ~= "0" and tonumber(digits) or nil
   if value_at <= #stored and (not fresh_until or fresh_until > now_ms) then
@@ -115,13 +125,13 @@ function Entry.fresh_value(stored, now_ms)
   end
 end
 
--- The version of a value that is fresh for as long as it exists, as most are. Returns nothing for any other entry.
+-- Returns the version if the entry has a value without a fresh_until, as most do, and otherwise nil.
 function Entry.version_if_never_stale(stored)
   return string.match(stored, "^(%d+) ") or string.match(stored, "^([1-9]%d*)~0%.")
 end
 
--- The remaining lifetime in ms (-1 = it does not expire) of an entry, given whole or by its head. Returns nothing if it is not
--- fresh, or holds only a lease.
+-- Returns for how many ms the entry stays fresh, or -1 if it does not expire. Returns nothing if it is stale or has only a fill
+-- lease. `stored` may also be the result of Entry.read_head.
 function Entry.fresh_left_ms(stored, entry)
   local fresh_until, absent, value_at = string.match(stored, "^%d+~(%d+)%.%d+%.[^.]*%.%d+%.(%d+)%.?e? ()")
   if absent == "0" and value_at > #stored then
@@ -134,16 +144,16 @@ function Entry.fresh_left_ms(stored, entry)
   return left_ms > 0 and left_ms or nil
 end
 
--- Where the version and the marks end at the latest, and the version with the byte after it.
+-- End offsets for GETRANGE. The first covers the longest head, and the second the longest version and the byte after it.
 local head_last_byte, version_last_byte = 159, 17
 
--- Reads the version and the marks without the rest of the value.
+-- Reads the version, the marks and at most the first bytes of the value. Returns "" if there is no entry.
 function Entry.read_head(entry)
   return redis.call("GETRANGE", entry, 0, head_last_byte)
 end
 
--- Checks a write against if_version (0 = the key must not exist, empty = any version). Returns the current version if it does
--- not match, else nothing. A value that is kept after its lifetime does not exist.
+-- Checks the condition `if_version` of a write ("0" = there must be no value, "" = any version). Returns the current version if
+-- it does not match, and otherwise nothing. A stale value counts as missing.
 function Entry.version_against(entry, if_version)
   if if_version == "" then
     return
@@ -159,13 +169,13 @@ function Entry.version_against(entry, if_version)
   return version ~= if_version and version or nil
 end
 
--- The next version of the partition, as a number and as digits (`numeral`). Redis returns the digits more cheaply than Lua could
--- format the number.
+-- Increments the partition's version counter. Returns the new version as a number, and as a string that scripts call `numeral`.
+-- Reading the string from Redis is cheaper than formatting the number in Lua.
 function Entry.next_version(versions)
   return redis.call("INCR", versions), redis.call("GET", versions)
 end
 
--- The message for near caches is the new version, this separator, and the key.
+-- The message to near caches consists of the new version, this separator, and the Redis key.
 Entry.notice_separator = " "
 
 -- Stores an entry for kept_ms (0 = it does not expire) and notifies all near caches. `numeral` is its version.
@@ -182,7 +192,7 @@ end
 
 -- Removes an entry and notifies all near caches, even if there was none. Returns 1 if there was a value, else 0.
 function Entry.remove(entry, versions, channel)
-  -- Version 0: the entry holds only a fill lease, or records that there is no value.
+  -- An entry that begins with version 0 is only a fill lease or an absence record, and does not count as a value.
   local first = redis.call("GETRANGE", entry, 0, 0)
   local was_there = redis.call("UNLINK", entry) == 1 and first ~= "0"
   local _, numeral = Entry.next_version(versions)
@@ -192,8 +202,9 @@ end
 
 local no_lease_ms = 1000
 
--- Removes an entry in place of an evictable write for which there is no room. If it had a fill lease, the key gets no other for a
--- second. Otherwise the readers that waited for the value would compute it one after the other.
+-- Called instead of writing an evictable value when memory is short. It removes the old entry, which is now out of date. If that
+-- had a fill lease, new leases are blocked for a second. The waiting readers then compute the value concurrently, instead of each
+-- waiting for the previous one's value, which would not be stored either.
 function Entry.skip(entry, versions, channel)
   local token = Entry.fill_token(Entry.read_head(entry))
   Entry.remove(entry, versions, channel)
@@ -202,14 +213,15 @@ function Entry.skip(entry, versions, channel)
   end
 end
 
--- A tag has this member with the version at which its values were last removed. No key has an empty name.
+-- A tag is a sorted set of cache keys, scored by the version that was tagged. The score of this extra member is the version at
+-- which the tag's values were last removed. It cannot collide with a cache key, which is never empty.
 Entry.tag_removed = ""
 
--- As kept_ms: the entry or tag does not expire.
+-- The kept_ms of an entry or a tag that does not expire.
 Entry.no_expiry = 0
 
--- Adds the key's current version to a tag, for kept_ms (0 = it does not expire). The tag exists for as long as the
--- longest-lived of its keys.
+-- Adds the cache key `name` to a tag, with the version `numeral`. It extends the tag's TTL to at least kept_ms (0 = no expiry),
+-- so that the tag lasts as long as its longest-lived value.
 function Entry.give_tag(tag, name, numeral, kept_ms)
   local left_ms = redis.call("PTTL", tag)
   redis.call("ZADD", tag, numeral, name)

@@ -1,27 +1,30 @@
--- The eviction index of a partition: a sorted set of the keys that may be removed when memory is short, least recently used
--- first. It lists evictable values, and the outcomes of the requests that wrote them, which can take more memory than small
--- values do. The streams of jobs follow all of these, least recently written first.
--- A member is a key without the partition's prefix: `cache:<name>`, `outcome:<request id>` or `job_stream:<queue><nul><id>`. It
--- may outlive its key, or the key's `evictable` mark; cache.evict checks both.
--- A score is the time of the last use in ms, times size_classes, plus the square root of the size in bytes. So a node can
--- compute how many keys to evict without reading them, and scores stay below 2^53.
+-- A partition's eviction index: a sorted set of the Redis keys that nodes may remove when memory is short, least recently used
+-- first. A member is such a key without the partition's prefix:
+--   cache:<name>                 a value that was stored as evictable
+--   outcome:<request id>         the stored reply to the request that wrote it, which can be larger than a small value
+--   job_stream:<queue><nul><id>  the output of a job. Streams sort after all other members, least recently written first
+-- A member can remain after its key has expired or is no longer evictable, so cache.evict checks the key itself.
+--
+-- A score is the time of the last use in ms, times size_classes, plus the square root of the size in bytes. So a node can compute
+-- how many keys to evict without reading them. The square root keeps scores below 2^53, where they are exact.
 local Evictable = {}
 
 local size_classes = 2048
 
--- A stream's time of use is stored 20 years ahead. So the scripts and nodes of 0.14.0, which treat all members alike, also evict
--- streams last.
+-- These 20 years are added to a stream's time of use, so that streams are evicted last. That also works with the scripts and
+-- nodes of 0.14.0, which treat all members alike.
 local stream_delay_ms = 630720000000
 
 -- Matches the members that are values.
 Evictable.value_pattern = "^cache:"
--- The hash `evictable_tags` has the names of the tags of each such member. They are stored without the prefix of their keys.
+-- The hash `evictable_tags` lists the tags of each evictable value, so that an eviction can remove the value from them. The tags
+-- are stored without this prefix, and joined with this separator.
 Evictable.tag_prefix, Evictable.tag_separator = "tag:", "\n"
 
--- About what Redis needs to manage a key, its expiry and its member of the index.
+-- The approximate memory that Redis needs for a key, its TTL and its member of the index, apart from the data.
 local overhead_bytes = 200
 
--- The index has the key `<prefix>evictable`.
+-- Returns a Redis key without the partition's prefix. `index` is "<prefix>evictable", which gives the length of that prefix.
 function Evictable.member_of(key, index)
   return string.sub(key, #index - #"evictable" + 1)
 end

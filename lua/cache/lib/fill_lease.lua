@@ -1,17 +1,21 @@
--- Fill leases, and the form of their tokens: `granted_ms-version-nonce[-s<since_ms>][-r]`.
--- granted_ms: Redis time of the grant
--- version: the partition's last version before the grant
--- nonce: random hexadecimal digits
--- -r: the lease is that of a refresh
+-- Fill leases. On a cache miss, one caller gets a lease to compute the value, and the others wait for it. The lease's token is
+-- stored in the cache entry, so a write or removal of the cache key erases it. The holder's put is then refused, because its
+-- value may be out of date. A token has the form <granted_ms>-<version>-<nonce>[-s<since_ms>][-r]:
+--   granted_ms  the Redis time of the grant
+--   version     the partition's last version before the grant
+--   nonce       random hexadecimal digits
+--   since_ms    the earliest granted_ms of a refresh that may still store its value
+--   -r          the lease is for a refresh, which recomputes the value even if it is fresh or another caller has a lease
 --
--- An entry holds only the token of its latest lease, and a write or removal of the key erases it. But overlapping refreshes must
--- not cancel each other, or none would store its value while new ones keep beginning. So a refresh starts a series: each lease
--- that follows it takes over its nonce, and gets a higher granted_ms. The latest lease of a series may store its value, and so
--- may each refresh that was granted at since_ms or later. When one does, since_ms in the entry moves past it, so an older value
--- never replaces a newer one. The series ends when its latest lease stores a value, or with any other write or removal.
+-- An entry holds only its latest token. But if each refresh cancelled the one before, no value would be stored while new
+-- refreshes keep beginning. So a refresh starts a series, in which each later lease inherits the nonce and gets a higher
+-- granted_ms:
+-- * The latest lease may store its value. That ends the series, as does any other write or removal.
+-- * An earlier refresh may store its value if it was granted at since_ms or later. The entry's since_ms then moves past it,
+--   so that an older value never replaces a newer one.
 --
--- A token has at most 64 characters, which is the limit of the API. Scripts of 0.14.0 and earlier compare whole tokens, so after a
--- rollback they accept no more than the latest lease.
+-- The API limits a token to 64 characters. Scripts up to 0.14.0 compare whole tokens, so after a rollback they accept at most the
+-- latest lease.
 local Entry = require("cache.lib.entry")
 
 local FillLease = {}
@@ -20,7 +24,7 @@ FillLease.time_pattern, FillLease.version_pattern = "^%d+", "^%d+%-(%d+)%-"
 local refresh_suffix = "-r"
 local since_format, since_pattern = "-s%.0f", "%-s(%d+)"
 
--- The parts of a token that belongs to a series. Returns nil for any other token, and if there is none.
+-- Parses a token that belongs to a series. Returns nil for any other token, and for nil.
 function FillLease.parse_series(token)
   local granted_ms, nonce, suffixes = string.match(token or "", "^(%d+)%-%d+%-(%w*)(%-[sr].*)")
   return nonce and {
@@ -31,17 +35,17 @@ function FillLease.parse_series(token)
   }
 end
 
--- The token of a new lease. `latest` is the result of parse_series for the entry's token.
+-- Builds the token of a new lease. `latest` is the result of parse_series for the entry's current token.
 function FillLease.new_token(latest, now_ms, version, nonce, is_refresh)
   local granted_ms = latest and math.max(now_ms, latest.granted_ms + 1) or now_ms
   local series = latest and latest.nonce .. string.format(since_format, latest.since_ms) or nonce
   return string.format("%.0f-%s-%s%s", granted_ms, version, series, is_refresh and refresh_suffix or "")
 end
 
--- The states of a lease that may store its value. An overtaken lease is that of a refresh which later leases have followed.
+-- The two states in which a lease may store its value. `overtaken` is a refresh after which further leases were granted.
 FillLease.latest, FillLease.overtaken = "latest", "overtaken"
 
--- The state of the lease with this token, if the entry has latest_token. Returns nothing if the lease may not store its value.
+-- Returns the state of the lease `token`, given the entry's `latest_token`, or nothing if the lease may not store its value.
 function FillLease.state(token, latest_token)
   if token == latest_token then
     return FillLease.latest
@@ -56,14 +60,15 @@ function FillLease.state(token, latest_token)
   end
 end
 
--- The token that the entry keeps when the overtaken lease with `token` stores its value.
+-- Returns the token that stays in the entry when the overtaken lease `token` stores its value: latest_token with a later
+-- since_ms.
 function FillLease.after_store(token, latest_token)
   local since_ms = string.match(token, FillLease.time_pattern) + 1
   return (string.gsub(latest_token, since_pattern, string.format(since_format, since_ms)))
 end
 
--- Ends a fill lease without a value. Near caches are notified, because readers wait for the end of the lease. Returns false if it
--- is not the key's latest lease. The token stays in the entry if earlier refreshes may still store their values.
+-- Ends a fill lease without storing a value, and notifies the nodes, whose readers wait for the lease to end. Returns false and
+-- changes nothing unless it is the latest lease. The token stays in the entry if earlier refreshes may still store their values.
 function FillLease.release(entry, token, versions, channel)
   local stored = redis.call("GET", entry)
   local parsed = stored and Entry.parse(stored)
