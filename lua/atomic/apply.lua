@@ -2,17 +2,16 @@
 -- Promises: either all operations are done or none. All checks of all operations run before the first write. If a check fails,
 --   the reply names the first operation that cannot be done, and nothing has changed.
 -- KEYS: fence versions tokens due sessions outcome? part+
---   part: keys of the operations, in order: 3 for a lock (lock, readers, reader_holds); 13 for a topic (messages to flow, as
---     in the group queue); 1 for a cache key, and if it gets a value also the key of the names of keys and one key for
---     each tag
+--   part: the Redis keys of the operations, in order. A lock has 3 (hold, readers, reader_holds). A topic has 13 (messages to
+--     flow in the group queue). A cache key has its entry, and for a write also `names` and one key for each tag
 -- ARGV:
 --   proven=0: generation in whose quarantine the holds may be checked (see is_proven in lib/tokens)
 --   reserves?: as in queue.publish
---   operation+: in the form that parse_operation reads; no message and no cache key appears twice
---   payload+: of a message or a cache value, or the result of an ack, opaque bytes; empty for other operations
+--   operation+: a text that parse_operation reads. No message and no cache key may appear twice
+--   payload+: a message's payload, a cache value or an ack's result, as opaque bytes; empty for other operations
 -- Replies:
---   OK results[]: one number for each operation: 1 for check and ack; 1 for publish, or 0 if the topic already has a message
---     with this id; the new version for put; the sum for increment; 1 for invalidate, or 0 if there was no value
+--   OK results[]: one number for each operation. check, ack: 1. publish: 1, or 0 if the topic already has this message id. put:
+--     the new version. increment: the sum. invalidate: 1, or 0 if there was no value
 --   LOCK_LOST index: no current hold has this token (and owner); index counts operations from 0
 --   LOCK_IS_SHARED index mode:text: the lock is held in this mode, in which a hold cannot be found by its token alone
 --   LOCK_QUARANTINE index left_ms: Redis lost data, and the token is older than the loss and not proven
@@ -27,6 +26,9 @@
 --   VERSION_MISMATCH index version:digits: the key has this version, 0 = it does not exist
 --   VALUE_NOT_INTEGER index: the value is not an integer, or the sum has more than 53 bits
 -- Complexity: O(n log m) with n operations, at most 16, on sets of m; wakes at most 1000 consumers of each topic
+
+-- Runs an atomic group of operations in one partition, such as "if I still hold this lock, ack this message and publish the next
+-- one". Redis cannot roll a script back, so this one has three phases: parse all operations, check them all, and only then write.
 local AddToInteger = require("cache.lib.add_to_integer")
 local Entry = require("cache.lib.entry")
 local KeyIndex = require("cache.lib.key_index")
@@ -75,12 +77,12 @@ local function parse_message(text, keep_ms)
   }
 end
 
--- An operation as text; `part` is the index in KEYS of the operation's first key:
+-- Parses an operation, which has one of these forms. `part` is the position in KEYS of the operation's first Redis key.
 --   check <part> <token> <owner>                      owner: empty = any owner
 --   ack <part> <delivery> <generation> <id>
 --   publish <part> <delay_ms> <priority> <ttl_ms> <key_bytes> <headers_bytes> <key><headers><id>
 --   job <part> <keep_ms> ...                          a publish with keep_finished_ms; the rest as above
---   put <part> <ttl_ms> <if_version> <tags> <name>    if_version: as in cache.put; tags: how many; name: of the key
+--   put <part> <ttl_ms> <if_version> <tags> <name>    as in cache.put. tags: the number of tags. name: the cache key
 --   increment <part> <ttl_ms> <by> <tags> <name>      as in cache.increment
 --   invalidate <part>
 local function parse_operation(text, payload)
@@ -106,7 +108,8 @@ local function parse_operation(text, payload)
   return operation
 end
 
--- The topics in the order of their first operation, each with its acks and publishes. `present` is for Store.admit.
+-- The topics in the order of their first operation, each with its acks and publishes. In phase 2, Store.admit fills `present`
+-- with the message ids that the topic already has.
 local topics, topic_by_part = {}, {}
 local function open_topic(part)
   if not topic_by_part[part] then
@@ -118,7 +121,8 @@ local function open_topic(part)
   return topic_by_part[part]
 end
 
--- A call may leave out latest_ms, as those of releases up to 0.10.0 do. Then the pairs begin one position earlier.
+-- Nodes up to 0.10.0 do not send the argument latest_ms (see lib/time_bound). The pairs of operation and payload then begin one
+-- position earlier, which the number of arguments shows.
 local has_bound = (#ARGV - FIRST.operation) % 2 == 1
 local first_operation_at = has_bound and FIRST.operation or FIRST.operation - 1
 local operations = {}
@@ -137,7 +141,8 @@ end
 
 -- Phase 2: check all operations, without a write to Redis.
 
--- Without an owner, only an exclusive hold is found: a search through all holders of a shared lock would take too long.
+-- Returns a refusal unless the lock is held with this token. If `owner` is empty, only an exclusive hold can be found, because
+-- searching all holders of a shared lock would take too long.
 local function check_hold(lock, owner, token)
   local refusal = not Tokens.is_proven(ARGV.proven, ARGV.fence) and Tokens.refuse_unproven(token, ARGV.fence, KEYS.tokens)
   if refusal then
@@ -160,8 +165,8 @@ local function check_hold(lock, owner, token)
   end
 end
 
--- By action. Each function returns the refusal if the operation cannot be done. Otherwise it saves what phase 3 needs in the
--- operation or its topic.
+-- The check for each action. It returns a refusal if the operation cannot be done. Otherwise it saves what phase 3 needs in the
+-- operation or its topic. An invalidate cannot fail, so it has no check.
 local prepare = {}
 
 function prepare.check(operation)
@@ -179,7 +184,7 @@ function prepare.ack(operation)
   operation.delivered = delivered
 end
 
--- The first publish to a topic checks that it has room for all its new messages, less those that are acknowledged.
+-- The first publish to a topic checks the room for all the group's messages to it. Messages that the group acks count as gone.
 function prepare.publish(operation)
   local topic = topic_by_part[operation.part]
   if operation ~= topic.publishes[1] then
@@ -233,10 +238,12 @@ end
 -- Phase 3: write to the topics, and then to the cache.
 
 if #topics == 0 and not writes_cache then
-  Memory.ignore_maxmemory(KEYS.fence) -- a group of lock checks stores only its outcome
+  -- The group only checks locks and stores its outcome, so a full Redis must not refuse it.
+  Memory.ignore_maxmemory(KEYS.fence)
 end
 
-local bytes_read = 0 -- all queues of a call share one read budget
+-- All queues of a call share one limit on the bytes that they read (see queue/lib/storage/read_budget).
+local bytes_read = 0
 for _, topic in ipairs(topics) do
   local queue = topic.queue
   queue.bytes_read = bytes_read

@@ -3,14 +3,17 @@
 -- KEYS: fence tokens versions cluster
 -- ARGV:
 --   fence: the fence that should be installed, generation.script_set
---   cluster_id: of the caller
+--   cluster_id: id of the caller's cluster
 -- Replies:
---   OK left_ms: the fence is installed; left_ms: remaining time of the quarantine, -1 = there is none
+--   OK left_ms: the fence is installed. left_ms is the remaining time of the quarantine, -1 = there is none
 --   FENCE_STALE fence:text: another fence is installed
 --   FENCE_MISSING: the fence or a counter is missing
 --   CLUSTER_FOREIGN cluster_id:text fence:text: the data belongs to another cluster
 -- Complexity: O(1)
 -- Retry: read-only
+
+-- Nodes call this to detect that Redis has lost data, or has the data of another cluster. lib/fence explains the fence, and
+-- lib/tokens the quarantine.
 local CounterLoss = require("lib.counter_loss")
 local Tokens = require("lib.tokens")
 

@@ -5,20 +5,24 @@
 -- KEYS: fence tokens versions cluster duty layout findings
 -- ARGV:
 --   fence: new fence, generation.script_set
---   floor: generation * 2^36, as a decimal string
---   cluster_id: of the caller
+--   floor: the first number of the generation's counters, generation * 2^36
+--   cluster_id: id of the caller's cluster
 --   adopted?: id of a cluster whose data the caller adopts, empty = none
---   quarantine_ms=0: length of the quarantine, in which no lock is granted, under a new generation, ms; 0 = none
---   lost_ms: length of the quarantine if the fence or a counter is missing, ms; -1 = refuse in that case, because they were
---     there before
+--   quarantine_ms=0: length of the quarantine if the generation is new, ms; 0 = none
+--   lost_ms: length of the quarantine if the fence or a counter is missing, ms; -1 = refuse in that case, because the caller
+--     expects them to exist
 --   layout=0: layout of the data that the new fence's script set writes, 0 = not known
 --   jump_ms=0: how far the clock has jumped forwards, ms; a quarantine in progress ends that much later by this clock
 -- Replies:
 --   OK: the fence is installed
---   FENCE_STALE fence:text: a newer generation is installed already, or one of the adopted cluster that is at least as high
+--   FENCE_STALE fence:text: a newer generation is installed, or the adopted cluster's generation is at least as high
 --   FENCE_MISSING: the fence or a counter was lost under this same generation; install a higher generation
 --   CLUSTER_FOREIGN cluster_id:text fence:text: the data belongs to another cluster
 -- Complexity: O(1)
+
+-- The leader calls this for each partition after the cluster has decided on a new generation or script set (see lib/fence). From
+-- then on, calls with the old fence are refused. A new generation means that Redis may have lost data. So the counters of tokens
+-- and cache versions jump above all earlier numbers, and no lock is granted during the quarantine (see lib/tokens).
 local Fence = require("lib.fence")
 local Memory = require("lib.memory")
 local Tokens = require("lib.tokens")
@@ -36,6 +40,7 @@ if installed_generation > generation or (is_adopted and installed_generation == 
 end
 
 local tokens, versions, floor = KEYS.tokens, KEYS.versions, ARGV.floor
+-- Returns the counter, raised to `least` if it is missing or lower, and whether it was raised.
 local function at_least(counter, least)
   if tonumber(counter or 0) < tonumber(least) then
     return least, true
@@ -58,8 +63,9 @@ end
 Memory.ignore_maxmemory(KEYS.fence)
 if installed_generation < generation then
   redis.call("SET", versions, version)
-  -- A node with the new fence knows every assignment that was made before it. Assignments from the log of another cluster or
-  -- from a backup may have higher numbers than any that this cluster makes.
+  -- Forget the partition owner (see lib/duty). An assignment from another cluster or from a backup may have a higher number than
+  -- any of this cluster, and would block them all. Deleting it is safe, because a node with the new fence knows every earlier
+  -- assignment.
   redis.call("DEL", KEYS.duty, KEYS.findings)
   -- A quarantine in progress protects leases of still older generations, so it is never shortened here.
   local quarantine_ms = math.max(left_ms or 0, tonumber(ARGV.quarantine_ms), is_lost and lost_ms or 0)

@@ -4,5 +4,8 @@
 -- Replies:
 --   OK: the fence is gone
 -- Complexity: O(1)
+
+-- The leader calls this if the partition may have lost data, but the new generation cannot begin yet. The build adds the check of
+-- the caller's fence (see lib/fence).
 redis.call("DEL", KEYS.fence)
 return { OK }

@@ -5,8 +5,11 @@
 -- ARGV:
 --   quarantine_ms: maximum time left from now, ms
 -- Replies:
---   OK left_ms: time left now in ms, -1 = there is no quarantine
+--   OK left_ms: the remaining time of the quarantine, -1 = there is none
 -- Complexity: O(1)
+
+-- A quarantine blocks grants after a loss of data, for as long as a forgotten lease could run (see lib/tokens). The leader calls
+-- this when it learns that all such leases end sooner than it had assumed.
 local Memory = require("lib.memory")
 local Tokens = require("lib.tokens")
 

@@ -1,8 +1,8 @@
--- All scripts use Redis TIME as their only clock, so all callers share it, whatever their own clocks say.
+-- Reads the clock of Redis. Scripts use no other clock, so all nodes agree on the time, whatever their own clocks say.
 local Clock = {}
 
--- The time as digits: milliseconds since 1970, and the six digits of the microseconds in that second. To format a number costs
--- as much as a call to Redis.
+-- Returns the time as two strings: the milliseconds since 1970, and the microseconds within the current second as six digits.
+-- They are cut from the reply of TIME, because formatting a number in Lua costs as much as a Redis command.
 function Clock.now_digits()
   local clock = redis.call("TIME")
   local us = clock[2]

@@ -1,21 +1,26 @@
--- Keeps the first outcome of a request and returns it if the same request is sent again.
+-- Makes a request with a request id safe to retry. The script stores its reply, called the outcome, atomically with its changes.
+-- A retry gets the stored reply and is not executed again.
+--
+-- In these functions, `outcome` is the Redis key for the request id. `fingerprint` is a hash of the whole request, which
+-- distinguishes a retry from another request with the same id. It is empty if the request has no id, and then nothing is stored.
 -- Replies:
 --   REQUEST_ID_REUSED: another request used this request id
 local Fence = require("lib.fence")
 
 local Idempotency = {}
 
--- An outcome is a packed list with these values.
+-- An outcome is a MessagePack list. These are the positions of its first two values. Further values depend on the script.
 Idempotency.fingerprint_at, Idempotency.reply_at = 1, 2
--- The outcome of a grant also has the callers that received it (see lock/lib/reply_recipients).
+-- After a lock grant: the callers that received the grant (see lock/lib/reply_recipients).
 Idempotency.callers_at = 3
--- That of deliveries may have how often they were sent again, and the callers that did not receive them (see queue.undeliver).
+-- After a delivery of messages: how often the reply was sent again, and the callers that did not receive it (see
+-- queue.undeliver).
 Idempotency.repeats_at, Idempotency.callers_gone_at = 3, 4
--- That of a rate limit has the time of the admission instead (see cache/lib/admission).
+-- After an admission by a rate limit: the time of the admission (see cache/lib/admission).
 Idempotency.admitted_at = 3
 
--- The first reply to this request id, if there was one. The second value is true for a refusal: the id belongs to another
--- request. The fingerprint covers the whole request, so it distinguishes them.
+-- Returns the stored reply if the request is a retry, and nothing if it is new. If the id belongs to another request, returns the
+-- refusal REQUEST_ID_REUSED and true.
 function Idempotency.find_outcome(outcome, fingerprint)
   local packed = fingerprint ~= "" and redis.call("GET", outcome)
   if packed then
@@ -27,8 +32,8 @@ function Idempotency.find_outcome(outcome, fingerprint)
   end
 end
 
--- The same for a script that checks a first outcome again: a refusal, also of a caller with another fence, else nothing and the
--- first outcome.
+-- Checks the fence and looks up the outcome, for scripts that must verify a stored reply before they repeat it. Returns a refusal
+-- or nil, and then the stored reply if there is one.
 function Idempotency.begin_request(installed, fence, outcome, fingerprint)
   local refusal = Fence.refusal(installed, fence)
   if refusal then
@@ -38,9 +43,9 @@ function Idempotency.begin_request(installed, fence, outcome, fingerprint)
   return is_refused and first_outcome or nil, first_outcome
 end
 
--- Keeps a reply for repeats of the request, and returns it. Use this only if the request changed something: a refused request
--- may be checked again. `caller`: the caller that received the reply, for scripts that need it later (see
--- lock/lib/reply_recipients). A rate limit passes the time of its admission instead.
+-- Stores `reply` for `keep_ms`, and returns it. Call this only if the request changed something, because a refused request should
+-- be evaluated again when it is retried. `caller` is the optional third value of the outcome: the caller that received a grant,
+-- or the time of an admission.
 function Idempotency.keep_outcome(outcome, fingerprint, keep_ms, reply, caller)
   if fingerprint ~= "" then
     redis.call("SET", outcome, cmsgpack.pack({ fingerprint, reply, caller ~= "" and caller or nil }), "PX", keep_ms)

@@ -1,6 +1,7 @@
--- Lets renewals and releases proceed while Redis is above `maxmemory`.
+-- Lets a script that must not fail, such as a renewal or a release, write while Redis is above `maxmemory`.
 --
--- Redis refuses a command that may need memory only if it is the script's first write. After any write, the script runs to its end.
+-- Redis refuses a command that may need memory only if it is the script's first write. So a script that begins with a write that
+-- needs no memory always runs to its end.
 local Limits = require("limits")
 
 local Memory = {}
@@ -10,7 +11,7 @@ function Memory.ignore_maxmemory(key)
   redis.call("PERSIST", key)
 end
 
--- A short lease frees its memory soon, so it is always granted.
+-- Calls ignore_maxmemory if a lock's lease is short. Such a lease frees its memory soon, so a full Redis may grant it.
 function Memory.ignore_maxmemory_if_short(key, ttl_ms)
   if ttl_ms - Limits.lease_ms_short <= 0 then
     Memory.ignore_maxmemory(key)

@@ -1,16 +1,18 @@
--- A sliding window of `per_ms`, in which a limited count is admitted. Its memory does not depend on the limit.
+-- A sliding window for rate limits: it admits at most `limit` units in any period of `per_ms`.
 --
--- Its log is a list of time and count, oldest first, and is stored packed. Admissions within one of `slots` parts of the window
--- share an entry with the time of the last. So a log stays short, and a window never has too many admissions.
+-- The admissions are stored in a log, a MessagePack list `time, count, time, count, ...` with the oldest first. Time is divided
+-- into buckets, 50 to a window. All admissions in a bucket share one entry, which has the time of the latest. So the log stays
+-- short whatever the limit is. An admission may count slightly too long, but a window never exceeds the limit.
 --
--- A reservation is an entry in the future. A log with one is followed by a second packed value, the time of the last. That tells it
--- from an entry that lies ahead because the clock was put back. Earlier releases read only the list.
--- Nothing is admitted before the last reservation, so a log keeps only the window that ends there.
+-- A caller for which there is no room now can reserve a later time. A reservation is an entry in the future. The list is then
+-- followed by a second MessagePack value, the time of the last reservation, which earlier releases ignore. It distinguishes a
+-- reservation from an entry that is in the future because the clock was set back. Nothing is admitted before the last
+-- reservation, so the log keeps only the window that ends there.
 local SlidingWindow = {}
 
-local slots = 50
+local buckets_per_window = 50
 
--- The entries of a log from a time on, and the sum of their counts.
+-- Returns the entries of a log from `since_ms` on, and the sum of their counts.
 local function entries_since(stored, since_ms)
   local log, sum = {}, 0
   for at = 1, #stored, 2 do
@@ -22,8 +24,8 @@ local function entries_since(stored, since_ms)
   return log, sum
 end
 
--- The entries of a packed log, if there is one, that are still in the window, and the sum of their counts. Times are cut to whole
--- milliseconds, so an entry stays for one more.
+-- Unpacks a log into the table `window` that the other functions take, without the entries that no longer count. `packed` is nil
+-- or false if there is no log yet. Times are rounded down to milliseconds, so an entry counts for one millisecond more.
 function SlidingWindow.open(packed, now_ms, per_ms)
   local stored, reserved_until = {}, nil
   if packed then
@@ -33,7 +35,8 @@ function SlidingWindow.open(packed, now_ms, per_ms)
   return { log = log, sum = sum, now_ms = now_ms, per_ms = per_ms, reserved_until = reserved_until }
 end
 
--- How much a window admits now, and when it admits `count`, which is at most `limit`. Reservations come first.
+-- Returns how many units the window admits now, and the earliest time at which it admits `count`. It admits nothing before its
+-- last reservation. `count` must not exceed `limit`.
 function SlidingWindow.room(window, limit, count)
   local log, sum, next_at, at = window.log, window.sum, window.now_ms, 1
   while sum + count > limit do
@@ -46,11 +49,13 @@ function SlidingWindow.room(window, limit, count)
   return math.max(limit - window.sum, 0), next_at
 end
 
--- Adds an admission, now or at the later time `reserved_ms`. Returns the packed log, and the time from which none of it counts.
+-- Adds an admission, now or at the later time `reserved_ms`. Returns the packed log for the caller to store, and the time at
+-- which its last entry leaves the window.
 function SlidingWindow.admit(window, count, reserved_ms)
-  local log, at_ms, slot_ms = window.log, reserved_ms or window.now_ms, window.per_ms / slots
-  local last = #log - 1 -- where the time of the newest entry is; its count follows
-  if last > 0 and math.floor(log[last] / slot_ms) >= math.floor(at_ms / slot_ms) then
+  local log, at_ms, bucket_ms = window.log, reserved_ms or window.now_ms, window.per_ms / buckets_per_window
+  -- The position of the newest entry's time, which its count follows.
+  local last = #log - 1
+  if last > 0 and math.floor(log[last] / bucket_ms) >= math.floor(at_ms / bucket_ms) then
     log[last], log[last + 1] = math.max(log[last], at_ms), log[last + 1] + count
   else
     log[#log + 1], log[#log + 2] = at_ms, count
@@ -59,8 +64,8 @@ function SlidingWindow.admit(window, count, reserved_ms)
   return packed, log[#log - 1] + window.per_ms + 1
 end
 
--- Adds an admission to a log that has a key of its own, and drops the entries that no longer count at a reserved time.
--- Returns the sum of the window that ends with the admission.
+-- Adds an admission, and stores the log under the Redis key `key`. A reservation also drops the entries that no longer count at
+-- the reserved time. Returns the sum of the counts in the window that ends with this admission.
 function SlidingWindow.store_admission(key, window, count, reserved_ms)
   if reserved_ms then
     window.log, window.sum = entries_since(window.log, reserved_ms - window.per_ms)
@@ -71,19 +76,20 @@ function SlidingWindow.store_admission(key, window, count, reserved_ms)
   return window.sum + count
 end
 
--- Adds a count whether or not it fits, at the later of now and the last reservation.
+-- Adds and stores a count even if it exceeds the limit. It counts from now, or from the last reservation if that is later.
 function SlidingWindow.store_charge(key, window, count)
   local is_reserved = window.reserved_until and window.reserved_until > window.now_ms
   SlidingWindow.store_admission(key, window, count, is_reserved and window.reserved_until or nil)
 end
 
--- Takes up to `count` out of the entry of an admission, if the log still has it, and returns how much it took. Any other entry
--- leaves the window at another time, so a refund out of it would let a window exceed the limit.
+-- Subtracts up to `count` from the entry of the admission at `admitted_ms`. Returns the amount subtracted, which is 0 if that
+-- entry has left the window. Other entries are not used: they leave the window at other times, so a refund from one of them would
+-- let some window exceed the limit.
 function SlidingWindow.store_refund(key, window, admitted_ms, count)
-  local log, slot_ms = window.log, window.per_ms / slots
+  local log, bucket_ms = window.log, window.per_ms / buckets_per_window
   for at = 1, #log, 2 do
     local entry_ms, entry_count = log[at], log[at + 1]
-    if entry_ms >= admitted_ms and math.floor(entry_ms / slot_ms) == math.floor(admitted_ms / slot_ms) then
+    if entry_ms >= admitted_ms and math.floor(entry_ms / bucket_ms) == math.floor(admitted_ms / bucket_ms) then
       local refunded = math.min(count, entry_count)
       log[at + 1] = entry_count - refunded
       local packed = window.reserved_until and cmsgpack.pack(log, window.reserved_until) or cmsgpack.pack(log)

@@ -1,19 +1,24 @@
--- A clock that jumps forwards ends leases early, and nothing in Redis shows that. So a node says how late it can be, by its own
--- steady clock. A script checks that before it grants a lock, or reports that a hold has ended.
+-- Detects that the clock of Redis has jumped forwards. Such a jump ends leases while their holders still rely on them.
+--
+-- Redis cannot notice the jump itself. So the node uses its own monotonic clock to compute `latest_ms`, the latest time that
+-- Redis should show when the call runs. A script checks this bound before it grants a lock or reports that a hold has ended.
 -- Replies:
 --   CLOCK_AHEAD now_ms: nothing was changed, because the clock has jumped forwards or the call was slow
 local TimeBound = {}
 
--- latest_ms is the last argument, and each one before it costs time. So in the most frequent calls, a node sends "<" and the
--- bound directly after the last argument that has a value. This is the byte of that mark.
+-- The byte "<", which marks the short form of a call. Normally latest_ms is the last argument, so all optional arguments before
+-- it must be sent too, and each costs time. In calls of lock.acquire and lock.release, a node leaves out the unused arguments at
+-- the end, and sends "<" and the bound as the last argument.
 TimeBound.short_form_mark = 60
 
--- Returns the refusal for a call that runs after `latest_ms`. Every acquire pays for this, so it inlines Clock.now_ms.
+-- Returns CLOCK_AHEAD if the clock is past `latest_ms`, and nothing otherwise. "0" turns the check off. Every acquire runs this
+-- function, so it inlines Clock.now_ms.
 function TimeBound.refusal(latest_ms)
   if latest_ms ~= "0" then
     local clock = redis.call("TIME")
     local seconds, microseconds = clock[1], clock[2]
-    -- Digits are compared as strings, which is cheaper. Microseconds lack their leading zeros, so they may only look too late.
+    -- Comparing strings is cheaper than converting them. TIME omits the leading zeros of the microseconds, which can only make
+    -- the time look too late. The exact comparison below then decides.
     if #seconds + 3 == #latest_ms and seconds .. microseconds < latest_ms then
       return nil
     end

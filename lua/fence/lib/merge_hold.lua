@@ -1,7 +1,12 @@
--- Merges what the nodes remember of one hold into Redis. The functions work with three versions of the hold:
+-- Restores one hold (an owner's possession of a lock) after Redis has lost data, for fence.restore_hold. Either the nodes or
+-- Redis may have the newer state, so the two are merged. The functions work with three versions of the hold:
 --   known   what the nodes remember, from MergeHold.parse_known
---   stored  what Redis has for the same owner, from Hold.find; nil if it has nothing. It may have another token
+--   stored  what Redis has for the same owner, from Hold.find, or nil. It may have another token
 --   hold    the result of the merge, for ChangeHold.write
+--
+-- A re-entrant hold is merged by `entries` and `exits`, the numbers of its acquires and releases. Both only increase, so the
+-- higher number is the newer one. A hold is "in doubt" if it may have ended: it blocks other requests, but cannot be renewed.
+-- lock/lib/hold describes the other fields.
 local RecordedReleases = require("fence.lib.recorded_releases")
 local Clock = require("lib.clock")
 local Limits = require("limits")
@@ -13,13 +18,13 @@ local Lease = require("lock.lib.lease")
 
 local MergeHold = {}
 
--- If Redis has this much less hold time left than the nodes, its clock has jumped forwards since the grant.
+-- If Redis shows this much less of the maximum hold time than the nodes do, its clock has jumped forwards since the grant.
 local jump_ms_min = 500
 
--- What an empty argument `details` stands for.
+-- The default for an empty argument `details`: an exclusive hold without options.
 local plain_details = "exclusive 0 0 0 0 0 0 "
 
--- Parses one item of fence.restore_hold, whose header explains the fields.
+-- Parses one item of fence.restore_hold, which explains the fields.
 function MergeHold.parse_known(owner, grant, left_ms, details)
   local token, ttl_ms = string.match(grant, "^(%d+) (%d+)$")
   local mode, entries, exits, permits, limit, hold_left_ms, first_token, last_release =
@@ -40,7 +45,7 @@ function MergeHold.parse_known(owner, grant, left_ms, details)
   }
 end
 
--- Updates `hold` wherever the stored hold, which has the same token, is more recent.
+-- Copies into `hold` each value of the stored hold that is more recent. The two have the same token.
 local function update_from_stored(lock, hold, stored)
   if hold.mode ~= "shared" then -- a downgrade is never undone
     hold.mode = stored.mode
@@ -59,11 +64,11 @@ local function update_from_stored(lock, hold, stored)
   end
 end
 
--- Corrects the maximum hold time in the details that Redis has kept.
+-- Corrects the maximum hold time in the stored `details` if the hold is no longer in doubt, or if the clock has jumped.
 local function correct_hold_time(details, known, now_ms)
   local is_known_to_run = known.hold_left_ms ~= Hold.in_doubt_ms and known.left_ms > 0
   if details.max_hold_ms == Hold.in_doubt_ms and is_known_to_run then
-    -- The hold was restored in doubt, and now a node knows a renewal.
+    -- The hold was restored in doubt, but a node has since reported a renewal.
     details.granted_at = now_ms
     details.max_hold_ms = known.hold_left_ms
   elseif known.hold_left_ms - Lease.hold_left(details, now_ms) > jump_ms_min then
@@ -71,18 +76,19 @@ local function correct_hold_time(details, known, now_ms)
   end
 end
 
--- The details for a hold of which Redis has none; nothing if it needs none.
+-- Builds the details of a hold for which Redis has none. Returns nothing if the hold needs no details.
 local function new_details(known, has_same_token, now_ms)
   local max_hold_ms = known.hold_left_ms
   if has_same_token and max_hold_ms == Hold.in_doubt_ms then
-    max_hold_ms = 0 -- a lease that Redis has kept has not ended
+    -- Redis still has this lease, so the hold is not in doubt.
+    max_hold_ms = 0
   end
   if known.entries > 0 or known.permits > 0 or max_hold_ms > 0 then
     return { permits = known.permits, granted_at = now_ms, max_hold_ms = max_hold_ms, metadata = "" }
   end
 end
 
--- Returns the later state of `known` and `stored`; nothing if the hold has ended.
+-- Returns a hold with the latest values of `known` and `stored`, or nothing if they show that the hold has ended.
 local function merged_hold(lock, known, stored, now_ms)
   local hold = {
     token = known.token,
@@ -103,7 +109,7 @@ local function merged_hold(lock, known, stored, now_ms)
   if hold.expires_in_ms <= 0 or hold.exits >= math.max(hold.entries, 1) then -- `entries` is 0 unless the hold is re-entrant
     return
   end
-  -- The owner relies on a hold that was released once (see Hold.is_known_to_owner).
+  -- An owner that has partly released a re-entrant hold relies on it. A first_token records that (see Hold.is_known_to_owner).
   if hold.exits > 0 and not hold.first_token then
     hold.first_token = known.token
   end
@@ -120,7 +126,8 @@ local function merged_hold(lock, known, stored, now_ms)
   return hold
 end
 
--- Whether another holder's token is not below this one. A token is issued twice only if a running Redis went back in time.
+-- Whether a current holder of the lock has this token or a higher one. Two tokens are equal only if a running Redis went back to
+-- older data and issued one twice.
 local function is_overtaken(lock, state, token, now_ms)
   if state.mode == "exclusive" then
     local _, held_token = Hold.parse(redis.call("GET", lock.hold))
@@ -135,8 +142,9 @@ local function is_overtaken(lock, state, token, now_ms)
   end
 end
 
--- Decides between `hold` and the lock's other holders, whose `state` is from Hold.state_of. The higher token wins. But an
--- exclusive hold that loses to a shared one may have been downgraded, so it stays as a shared one.
+-- Decides what to do if `hold` conflicts with the lock's other holders. `state` describes those, and comes from Hold.state_of.
+-- The higher token wins, because it was granted later. But an exclusive hold that loses to a shared one may have been downgraded
+-- and still be in use, so it stays as a shared hold.
 local function decide_conflict(lock, state, hold, now_ms)
   local are_shared = state.mode == "shared" and hold.mode == "shared"
   local is_same_semaphore = state.mode == "semaphore" and hold.mode == "semaphore" and state.limit == hold.limit
@@ -158,7 +166,7 @@ local function downgrade_exclusive_holder(lock, now_ms)
   ChangeHold.write(lock, holder, other)
 end
 
--- Whether `known` has nothing to add: the owner has a later hold, or this one has ended and is not in Redis.
+-- Whether `known` can be ignored: either Redis has a later hold of this owner, or this hold has ended and is not in Redis.
 local function is_outdated(lock, known, stored, history)
   if stored then
     return stored.token - known.token > 0
@@ -166,10 +174,11 @@ local function is_outdated(lock, known, stored, history)
   if known.left_ms == 0 then
     return true
   end
-  -- The release of a re-entrant hold proves nothing: Redis may have had too low a count.
+  -- A recorded release does not prove the end of a re-entrant hold, because Redis may have had too low a count.
   return known.entries == 0 and RecordedReleases.has(history, lock.hold, known.owner, known.token)
 end
 
+-- Records the event for a stored hold that the merge has ended. If its release is already recorded, the event is "lost".
 local function record_end(lock, owner, stored, history)
   if RecordedReleases.has(history, lock.hold, owner, stored.token) then
     Events.record(history.events, "lost", lock.hold, owner, stored.token, stored.mode)
@@ -179,8 +188,8 @@ local function record_end(lock, owner, stored, history)
   end
 end
 
--- Merges one hold. Returns the number of conflicting holders, all of which it may have read. `history` is a table for
--- RecordedReleases.has.
+-- Merges one hold into Redis. Returns the number of conflicting holders, which it may all have read, so that the script can limit
+-- its work. `history` is the table that RecordedReleases.has takes.
 function MergeHold.merge(lock, known, history)
   local owner = known.owner
   local now_ms = Clock.now_ms()
@@ -201,7 +210,7 @@ function MergeHold.merge(lock, known, history)
 
   local state = Hold.state_of(lock, now_ms)
   if state.evicted_until then
-    -- The lock stays blocked, because it may have had other holders.
+    -- Redis has evicted holds of this lock, possibly of other holders too. So the lock stays blocked until all have ended.
     EvictionGuard.write(lock, math.max(state.evicted_until, now_ms + hold.expires_in_ms), now_ms, true)
     return 0
   end

@@ -1,4 +1,5 @@
--- Finds releases in the events of a partition. Redis may have recorded one that none of the responding nodes knows.
+-- Finds releases in a partition's stream of lock events (see lock/lib/events). When holds are restored, the node that handled a
+-- release may be unreachable. The recorded event then keeps the released hold from coming back.
 local Limits = require("limits")
 local Events = require("lock.lib.events")
 
@@ -6,8 +7,9 @@ local RecordedReleases = {}
 
 RecordedReleases.restored_end_reason = "it had ended before Redis went back to older data"
 
--- Returns the highest released token by lock and owner. An upgrade records a release and then a grant, but its owner may still
--- rely on the earlier token. An end that a restoration recorded may be corrected by a node that was missing. Neither counts.
+-- Returns the highest released token as tokens[lock][owner]. Two kinds of "released" event are ignored:
+-- * An upgrade records a release and then a grant, but its owner may still rely on the earlier token.
+-- * An earlier restoration may have recorded an end that a returning node will correct.
 local function read_releases(events)
   local tokens, later = {}, {}
   for _, entry in ipairs(redis.call("XREVRANGE", events, "+", "-", "COUNT", 2 * Limits.lock_events_max)) do
@@ -26,7 +28,8 @@ local function read_releases(events)
   return tokens
 end
 
--- Whether the owner has released this hold or a later one. `history.events` is the key of the stream, which is read only once.
+-- Whether the owner has released the hold with this token, or a later one. `history.events` is the Redis key of the stream. The
+-- releases are cached in `history`, so a script reads the stream only once.
 function RecordedReleases.has(history, hold_key, owner, token)
   history.releases = history.releases or read_releases(history.events)
   local by_owner = history.releases[hold_key] or {}
