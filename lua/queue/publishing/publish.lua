@@ -5,15 +5,21 @@
 -- ARGV:
 --   id?: id of a message
 --   data?: its payload, opaque bytes
---   delay_ms=0: how long it stays invisible first, ms; if negative, until which time since 1970
---   batch?: id, delay_ms and data of each of several messages, packed, instead of the three above
---   options?: for each message nil or priority, ttl_ms, key, headers and, if it has one, keep_finished_ms, packed; empty =
---     no message has any
---   reserves?: 1 = messages of a backlog reserve memory for their end (see queue/lib/storage/memory_reserve), empty = they do not
+--   delay_ms=0: delay before it can be delivered, ms. A negative value is the delivery time in ms since 1970, negated
+--   batch?: packed list with the id, delay_ms and data of several messages. It replaces the three arguments above
+--   options?: packed list with the options of each message: nil, or priority, ttl_ms, key, headers and optionally
+--     keep_finished_ms; empty = no message has options
+--   reserves?: 1 = messages in a backlog reserve the memory that they need to end (see queue/lib/storage/memory_reserve)
 -- Replies:
---   OK stored[]: for each message 1; 0 when its id is in the topic already; -1 when the message with that id is a dead letter;
---     -2 when it is kept as finished
+--   OK stored[]: for each message, 1 if it was stored. Otherwise its id is a duplicate: -1 if the earlier message is a dead
+--     letter, -2 if it is kept as finished, and 0 in any other case
+--   TOPIC_FULL (from queue/lib/publishing/store): refused: the messages would exceed the queue's max_length
 -- Complexity: O(n) with n messages, at most 1000; O(log m) each with m messages that are delayed or have attributes
+
+-- The script tries three paths in order: a fast path for one plain message, a fast path for several, and the general path. A
+-- message is plain if it has no options and no delay. Both fast paths also need a topic with no configured settings.
+--
+-- A topic that has subscriptions is refused with TOPIC_SUBSCRIBED, and the node then calls queue.fan_out.
 local Clock = require("lib.clock")
 local Fence = require("lib.fence")
 local Idempotency = require("lib.idempotency")
@@ -31,13 +37,22 @@ local fence, packed_settings = redis.call("GET", KEYS.fence), redis.call("GET", 
 if fence ~= ARGV.fence then
   return Fence.refusal(fence, ARGV.fence)
 end
--- The settings are false for a new topic, and "" for one that is a plain list. Only a subscription has the key `shared`.
-if packed_settings ~= "" or KEYS.shared then
+
+-- A topic with no configured settings is in one of three states, which the value of the Redis key `settings` shows:
+-- * A new topic has no such key. Its first publish must register it in `due`, the partition's index of topics (see Queue.list).
+-- * A plain list is registered, and has neither messages with options nor waiting consumers.
+-- * A topic with empty settings may also have messages with options, and waiting consumers that a publish must wake.
+local is_new_topic = not packed_settings
+local is_plain_list = packed_settings == Queue.plain_list_settings
+local has_empty_settings = packed_settings == Queue.empty_settings
+
+-- Only a plain list can do without the last Redis keys, such as KEYS.flow. KEYS.shared is sent only for a subscription.
+if not is_plain_list or KEYS.shared then
   local refusal = Queue.refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
   if refusal then
     return refusal
   end
-  -- Only the first message of a topic comes here without settings: the topic is listed then, which needs another key.
+  -- Queue.refuse_keys lets a new topic pass, but this one call needs KEYS.due to register it.
   if not KEYS.flow then
     return { TOPIC_KEYS_WANTED, Queue.for_this_call }
   end
@@ -50,12 +65,11 @@ if ARGV.fingerprint ~= "" then
 end
 local now_ms = Clock.now_digits()
 
--- The fast path for the most common request: one message without attributes or delay, for a topic without settings. It comes
--- before the functions that the other cases need, because creating those costs more than the whole fast path.
-local has_empty_settings = packed_settings == Queue.empty_settings
-local is_plain = ARGV.options == "" and (not packed_settings or packed_settings == "" or has_empty_settings)
+-- The first fast path stores one plain message, which is the most common request. It comes before the functions that the other
+-- paths need, because defining those costs more than this whole path.
+local is_plain = ARGV.options == "" and (is_new_topic or is_plain_list or has_empty_settings)
 if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
-  if not packed_settings then
+  if is_new_topic then
     Queue.list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
   end
   local stored = redis.call("HSETNX", KEYS.messages, ARGV.id, Record.plain(now_ms, ARGV.data))
@@ -65,7 +79,7 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
       MemoryReserve.reserve(KEYS.messages, ARGV.id)
     end
   end
-  -- A duplicate that may be a dead letter takes the slow path, which has the keys to check that.
+  -- A duplicate that may be a dead letter falls through to the general path, which has the Redis keys to check that.
   if stored == 1 or not Message.may_be_dead(KEYS.messages, ARGV.id) then
     if has_empty_settings then
       WaitingConsumers.wake(Queue.with_settings(KEYS.queue, packed_settings, now_ms + 0))
@@ -73,11 +87,12 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
     if ARGV.fingerprint ~= "" then
       Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, stored })
     end
-    return stored
+    return stored -- a bare number is short for { OK, stored }
   end
 end
 
--- The second fast path: any number of such messages. If one of their ids is taken, it leaves all to the general path.
+-- The second fast path stores any number of plain messages. If one of their ids is taken, it stores nothing, and the general
+-- path handles them all.
 local messages = ARGV.batch ~= "" and cmsgpack.unpack(ARGV.batch) or { ARGV.id, ARGV.delay_ms, ARGV.data }
 for at = MessageList.delay_at, #messages, MessageList.stride do
   is_plain = is_plain and messages[at] == "0"
@@ -89,7 +104,7 @@ if is_plain then
     for number = 1, #messages / MessageList.stride do
       reply[number + 1] = 1
     end
-    if not packed_settings then
+    if is_new_topic then
       Queue.list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
     elseif has_empty_settings then
       WaitingConsumers.wake(Queue.with_settings(KEYS.queue, packed_settings, now_ms + 0))
@@ -98,7 +113,7 @@ if is_plain then
   end
 end
 
--- The general path needs all keys of the queue. A call with only the common keys lacks `flow`.
+-- The general path needs all Redis keys of the queue. If KEYS.flow is missing, the caller has sent only the first few.
 if not KEYS.flow then
   return { TOPIC_KEYS_WANTED, Queue.for_this_call }
 end
@@ -113,13 +128,14 @@ local count = #messages / MessageList.stride
 local function id_of(number)
   return messages[MessageList.stride * (number - 1) + MessageList.id_at]
 end
+-- `excess` is the number of old messages that must be dropped to make room, under overflow = drop_oldest.
 local refusal, excess = Store.admit(queue, count, id_of, present)
 if refusal then
   return refusal
 end
 Queue.list(queue)
 if ARGV.options ~= "" then
-  Queue.mark_special(queue)
+  Queue.mark_special(queue) -- the topic is no longer a plain list
 end
 if excess > 0 then
   Store.drop_oldest(queue, excess)
