@@ -1,22 +1,32 @@
---- queue.export: show a page of the messages in one part of a queue, with all that is stored of them.
--- Promises: changes nothing. A message that stays in its part is on some page, whatever happens to the others between pages.
---   It may be on more than one.
+--- queue.export: read a page of the messages in one part of a queue, with all their stored data.
+-- Promises: changes nothing. A message that stays in its part appears on at least one page, whatever happens to other messages
+--   between pages.
 -- KEYS: fence messages ready delayed inflight urgent expiring ordering_queue dead removed shared?
 -- ARGV:
 --   part: inflight, delayed, waiting, urgent, ready, dead or finished
 --   member?: the last member of the previous page, empty = from the first
---   place=0: its score; in the list of ready messages, its position from 1
+--   place=0: that member's score, or its position from 1 in the ready list
 --   only_cleanups?: 1 = examine up to 1000 messages, and show only the cleanups among them
 -- Replies:
---   OK more member:bytes place:text now_ms? messages[id:text score:text record:bytes expires_at:digits delivered:bytes reason:text
---     has_turn follows_batch job:bytes result:bytes progress:bytes traceback:text journal?:bytes wind_down?:bytes]:
---     more = 1 if a page follows, and the arguments for it. score: the time that belongs to the part.
---     has_turn = 1 if the message is claimed or held back.
---     wind_down: its own, or that of its job if it is the first cleanup that waits for it.
---     The other values are described in queue/lib/storage/record; each may be empty
--- Complexity: O(n log m) with n messages in a page, at most 100, and m messages of the queue; O(m / 100) to find a place in
+--   OK more member:bytes place:text now_ms? messages[id:text score:text record:bytes expires_at:digits delivered:bytes
+--     reason:text has_turn follows_batch job:bytes result:bytes progress:bytes traceback:text journal?:bytes wind_down?:bytes]:
+--     more = 1 if another page follows, for which member and place are the arguments.
+--     score is the message's score or position in the part.
+--     has_turn = 1 if the message has a reason field, as when it is claimed or held back by a rate limit.
+--     follows_batch = 1 if it waits for a batch to end.
+--     wind_down is the message's own, or its job's if the message is that job's first waiting cleanup.
+--     The other values may be empty, and are described in queue/lib/storage/record
+-- Complexity: O(n log m) with n messages in a page, at most 100, and m messages of the queue; O(m / 100) to find a position in
 --   the list. Reads up to 1 MiB and one more message
 -- Retry: read-only
+
+-- An export reads a queue while it is in use. Each part is one Redis key: `ready` is a list, and the others are sorted sets.
+-- Consumers remove messages between pages, so an offset would skip some. The cursor is therefore the last member that was read,
+-- together with its score. In the list, a message's position serves as its score.
+--
+-- A cleanup is a message that a job stores with queue.on_failure, and that is released into the queue if the job fails. A
+-- wind-down cancels and awaits the children of a job that has ended, before that job's cleanups run
+-- (see queue/lib/jobs/wind_down).
 local Clock = require("lib.clock")
 local Chain = require("queue.lib.jobs.chain")
 local Job = require("queue.lib.jobs.job")
@@ -26,7 +36,7 @@ local Record = require("queue.lib.storage.record")
 local Scores = require("queue.lib.storage.scores")
 local SharedPayloads = require("queue.lib.storage.shared_payloads")
 
-local part, last, place = ARGV.part, ARGV.member, ARGV.place
+local part, last_member, last_score = ARGV.part, ARGV.member, ARGV.place
 local only_cleanups = ARGV.only_cleanups == "1"
 local scan_max, bytes_max = 1000, 1048576
 local page_max = only_cleanups and scan_max or 100
@@ -39,31 +49,33 @@ local sets = {
   finished = KEYS.expiring,
 }
 
--- The rank at which a page of a sorted set begins. If the last member has left, those with its score are shown again.
+-- Returns the rank at which the page begins in a sorted set. If the cursor's member has left or moved, the page begins at its
+-- old score, so members with that score are exported again. Finished messages share `expiring` with others, and have a range of
+-- scores of their own (see queue/lib/storage/scores).
 local function start_in_set(set)
-  if last == "" and part == "finished" then
+  if last_member == "" and part == "finished" then
     return redis.call("ZCOUNT", set, "-inf", "(" .. string.format("%.0f", Scores.finished_band))
-  elseif last == "" then
+  elseif last_member == "" then
     return 0
   elseif part == "waiting" then
-    return redis.call("ZLEXCOUNT", set, "-", "[" .. last)
-  elseif tonumber(redis.call("ZSCORE", set, last)) == tonumber(place) then
-    return redis.call("ZRANK", set, last) + 1
+    return redis.call("ZLEXCOUNT", set, "-", "[" .. last_member)
+  elseif tonumber(redis.call("ZSCORE", set, last_member)) == tonumber(last_score) then
+    return redis.call("ZRANK", set, last_member) + 1
   end
-  return redis.call("ZCOUNT", set, "-inf", "(" .. place)
+  return redis.call("ZCOUNT", set, "-inf", "(" .. last_score)
 end
 
--- The index at which a page of the ready list begins, and true. The last member moves as consumers take messages, so one call
--- searches `scan_max` entries on each side of its old position. If the search must go on nearer the head, returns the position
--- for the next call, and false.
+-- Returns the index at which the page begins in the ready list, and true. The cursor's member moves as consumers take messages,
+-- so one call searches `scan_max` entries on each side of its old position. If the search must continue nearer the head, the
+-- function returns the position for the next call, and false.
 local function start_in_list()
-  local at = tonumber(place)
-  if at == 0 or redis.call("LINDEX", KEYS.ready, at - 1) == last then
+  local at = tonumber(last_score)
+  if at == 0 or redis.call("LINDEX", KEYS.ready, at - 1) == last_member then
     return at, true
   end
   local from = math.max(at - scan_max, 0)
   for offset, id in ipairs(redis.call("LRANGE", KEYS.ready, from, at + scan_max)) do
-    if id == last then
+    if id == last_member then
       return from + offset, true
     end
   end
@@ -92,21 +104,22 @@ local function range_of_list(start)
 end
 
 -- Find the members of the page.
-local members, places
+local members, page_scores
 if sets[part] then
-  members, places = range_of_set(sets[part], start_in_set(sets[part]))
+  members, page_scores = range_of_set(sets[part], start_in_set(sets[part]))
 else
   local start, is_found = start_in_list()
   if not is_found then
-    return { OK, 1, last, tostring(start), Clock.now_ms() }
+    return { OK, 1, last_member, tostring(start), Clock.now_ms() }
   end
-  members, places = range_of_list(start)
+  members, page_scores = range_of_list(start)
 end
 if #members == 0 then
-  return { OK, 0, last, place, Clock.now_ms() }
+  return { OK, 0, last_member, last_score, Clock.now_ms() }
 end
 
--- The id of a removed message stays in the list for a while. It may be kept as finished, or be used again.
+-- Returns whether an id in the ready list is left over from a message that is now in another state. Removing a message leaves
+-- its id in the list for a while. Meanwhile the message may be kept as finished, or a new message may use the id.
 local function is_elsewhere(id)
   if part ~= "ready" or redis.call("HEXISTS", KEYS.removed, id) == 0 then
     return false
@@ -119,18 +132,19 @@ local function is_elsewhere(id)
   return Job.is_finished(KEYS.messages, id) or redis.call("HEXISTS", KEYS.messages, Record.place_field .. id) == 1
 end
 
--- The job whose wind-down a message carries. The first cleanup in the chain of a job carries that job's, and any other its own.
-local function wind_down_owner(id, member)
-  local chain_owner = part == "waiting" and Chain.owner(member)
-  if not chain_owner then
+-- Returns the id of the job whose wind-down is exported with this message, which is normally the message itself. A wind-down
+-- can outlive its job's record, so the first of that job's waiting cleanups carries it (see queue/lib/jobs/chain).
+local function wind_down_job_id(id, member)
+  local chain_job_id = part == "waiting" and Chain.owner(member)
+  if not chain_job_id then
     return id
   end
-  local chain_start = Record.ordering_range(Record.chain_field .. chain_owner)
+  local chain_start = Record.ordering_range(Record.chain_field .. chain_job_id)
   local is_first = redis.call("ZLEXCOUNT", KEYS.ordering_queue, chain_start, "(" .. member) == 0
-  return is_first and chain_owner or id
+  return is_first and chain_job_id or id
 end
 
--- Returns the values of a message in the order of the reply, and their size; nil if the message is not to be shown.
+-- Returns a message's values in the order of the reply, and their size in bytes. Returns nil if the message is to be skipped.
 local function read_row(member, score)
   local id = part == "waiting" and Record.ordering_member_id(member) or member
   if only_cleanups and not JobRecord.read(KEYS.messages, id).cleanup_of then
@@ -145,7 +159,7 @@ local function read_row(member, score)
   end
   local _, expires_at = Record.attributes_of(record)
   local journal = Journal.read(KEYS.messages, id) or ""
-  local wind_down = job and redis.call("HGET", KEYS.messages, Record.wind_down_field .. wind_down_owner(id, member)) or ""
+  local wind_down = job and redis.call("HGET", KEYS.messages, Record.wind_down_field .. wind_down_job_id(id, member)) or ""
   local follows_batch = part == "waiting" and string.sub(Record.ordering_member_key(member), 1, 1) == Record.batch_field
   if KEYS.shared then
     record = record .. (redis.call("HGET", KEYS.shared, id) or SharedPayloads.missing)
@@ -174,11 +188,11 @@ local function append_page(reply)
   local length, bytes = #reply, 0
   for number, member in ipairs(members) do
     local is_full = bytes > bytes_max
-    local is_past_part = part == "finished" and tonumber(places[number]) >= Scores.cancelling_band
+    local is_past_part = part == "finished" and tonumber(page_scores[number]) >= Scores.cancelling_band
     if is_full or is_past_part then
       return number - 1, is_full
     end
-    local row, row_bytes = read_row(member, places[number])
+    local row, row_bytes = read_row(member, page_scores[number])
     if row then
       for at = 1, #row do
         reply[length + at] = row[at]
@@ -190,10 +204,10 @@ local function append_page(reply)
   return #members, #members == page_max
 end
 
-local more_at, member_at, place_at = 2, 3, 4 -- in the reply; they are known only after the page
+local more_at, member_at, score_at = 2, 3, 4 -- positions in the reply, filled in after the page is read
 local reply = { OK, 0, "", "", Clock.now_ms() }
 local examined, has_more = append_page(reply)
 reply[more_at] = has_more and 1 or 0
-reply[member_at] = members[examined] or last
-reply[place_at] = places[examined] or place
+reply[member_at] = members[examined] or last_member
+reply[score_at] = page_scores[examined] or last_score
 return reply

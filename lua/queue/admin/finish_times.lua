@@ -1,11 +1,12 @@
---- queue.finish_times: read when some finished messages ended, beginning with those that are kept longest.
+--- queue.finish_times: read the finish times of a page of finished messages, starting with those that expire last.
 -- Promises: changes nothing.
 -- KEYS: fence messages expiring
 -- ARGV:
 --   offset: number of messages to skip
 --   limit: maximum number of messages, at most 1000
 -- Replies:
---   OK ids:text[] jobs:bytes[] total: the job_field of each id (see queue/lib/storage/record), and the number of finished messages
+--   OK ids:text[] jobs:bytes[] total: the ids, their packed job records with the finish times
+--     (see queue/lib/storage/job_record), and the number of all finished messages
 -- Complexity: O(log m + n) with m finished messages and n = limit
 -- Retry: read-only
 local Count = require("queue.lib.delivery.count")
@@ -17,6 +18,7 @@ local count = math.min(ARGV.limit, 1000, total - ARGV.offset)
 if count <= 0 then
   return { OK, {}, {}, total }
 end
+-- `expiring` is read from its highest score down. Skip the members above the finished messages (see queue/lib/storage/scores).
 local first = redis.call("ZCOUNT", KEYS.expiring, Scores.cancelling_band, "+inf") + ARGV.offset
 local ids, fields = redis.call("ZRANGE", KEYS.expiring, first, first + count - 1, "REV"), {}
 for at, id in ipairs(ids) do

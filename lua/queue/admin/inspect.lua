@@ -3,10 +3,12 @@
 -- KEYS: fence messages ready delayed inflight settings urgent ordering_queue removed waiting_consumers dead flow expiring
 -- Replies:
 --   OK ready delayed inflight oldest_age_ms dead waiting waiting_consumers expired dropped settings:bytes errors:bytes
---     longest_delivery_ms? ready_after_ms? finished? rate_held? child_check?:text: the values described in
---     queue/lib/delivery/count; expired and dropped count the messages removed for these reasons since the topic was first used;
---     errors as described in queue/lib/storage/last_errors, empty if there are none; rate_held is 1 if key_rate holds messages
---     back; child_check is the result of ChildChecks.urgency
+--     longest_delivery_ms? ready_after_ms? finished? rate_held? child_check?:text: the counts and ages are described in
+--     queue/lib/delivery/count.
+--     expired and dropped count the messages removed for these reasons since the topic was first used.
+--     errors has the latest errors, or is empty (see queue/lib/storage/last_errors).
+--     rate_held = 1 if key_rate is holding messages back.
+--     child_check says whether a check of child jobs is pending (see ChildChecks.urgency)
 -- Complexity: O(log m) with m delayed or in flight
 -- Retry: read-only
 local Clock = require("lib.clock")

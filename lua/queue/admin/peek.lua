@@ -1,18 +1,18 @@
---- queue.peek: show a page of the messages in one state, or of those with some ids, without delivering them.
+--- queue.peek: read a page of messages, chosen by state or by id, without delivering them.
 -- Promises: changes nothing. Messages that change state between pages may be missed or shown twice.
 -- KEYS: fence messages ready delayed inflight urgent expiring ordering_queue dead removed shared?
 -- ARGV:
 --   state: ready, delayed, inflight, waiting, dead or finished
 --   offset: number of messages to skip
 --   limit: maximum number of messages to show, at most 100
---   ids?: the ids, with a <nul> between them; `state` is then ignored
+--   ids?: ids of the messages, separated by <nul>. If given, `state` is ignored
 --   with_journals?: 1 = also reply with the states, and the journals of delayed messages
 -- Replies:
 --   OK next messages[id:text at_ms:digits delivered:bytes record:bytes reason:text traceback?:text job?:bytes] now_ms
---     states?:array journals?:array: next is the offset of the following page, -1 at the end; at_ms is the end of the delay or of
---     the visibility timeout, the time at which it became a dead letter, or until which it is kept; delivered and job are
---     described in queue/lib/storage/record; each may be empty; now_ms is Redis time; states and journals have one item for each
---     message
+--     states?:array journals?:array: next is the offset of the following page, or -1 at the end. now_ms is Redis time.
+--     at_ms is when the delay or the visibility timeout ends, when the message died, or until when it is kept.
+--     A message's other values may be empty, and are described in queue/lib/storage/record.
+--     states and journals have one item for each message
 -- Complexity: O(log m + n) with m messages in the state and n = limit; O(offset) in a list. Beyond the first 10 000 of a list,
 --   a message that was removed and published again may be shown twice
 -- Retry: read-only
@@ -30,8 +30,10 @@ local offset, limit = tonumber(ARGV.offset), math.min(ARGV.limit, Limits.peek_ma
 local scan_max, no_next_page = 10000, -1
 local timed_sets = { delayed = KEYS.delayed, inflight = KEYS.inflight, dead = KEYS.dead }
 
--- Ids of the list, with an empty one in place of each that is to be skipped. Far behind the head, it is not known which ids
--- came earlier.
+-- Returns `count` ids of the ready list, after the first `past`. A removed message leaves its id in the list, with a tombstone
+-- in KEYS.removed. Such an id is returned as "", so that offsets stay valid.
+-- If the id was published again, only its first occurrences are removed ones. Telling them apart means reading the list from
+-- its head, which is done only up to `scan_max`.
 local function list_page(past, count)
   local ids = redis.call("LRANGE", KEYS.ready, string.format("%.0f", past), string.format("%.0f", past + count - 1))
   if redis.call("EXISTS", KEYS.removed) == 0 then
@@ -49,7 +51,7 @@ local function list_page(past, count)
   return ids
 end
 
--- The page of ready messages. Those with a priority come first.
+-- Returns the page's ids of ready messages. Messages with a priority come first.
 local function ready_ids()
   local ids = redis.call("ZRANGE", KEYS.urgent, string.format("%.0f", offset), string.format("%.0f", offset + limit - 1))
   local list_offset = math.max(offset - redis.call("ZCARD", KEYS.urgent), 0)
@@ -61,7 +63,7 @@ local function ready_ids()
   return ids
 end
 
--- The page of messages that wait for their ordering key.
+-- Returns the page's ids of messages that wait for their ordering key.
 local function waiting_ids()
   local ids = {}
   local members = redis.call("ZRANGE", KEYS.ordering_queue, string.format("%.0f", offset), string.format("%.0f", offset + limit - 1))
@@ -71,7 +73,7 @@ local function waiting_ids()
   return ids
 end
 
--- The page of the ids that the caller gave.
+-- Returns the page's share of the ids that the caller gave.
 local function given_ids()
   local ids = {}
   for id in string.gmatch(ARGV.ids, "%Z+") do
@@ -80,7 +82,7 @@ local function given_ids()
   return { unpack(ids, offset + 1, math.min(offset + limit, #ids)) }
 end
 
--- Returns ids of a sorted set, and their times. A score is `band` plus the time.
+-- Returns a range of a sorted set as ids and times. Each score is a time plus the offset `band` (see queue/lib/storage/scores).
 local function ids_and_times(set, first_rank, count, band)
   local last_rank = first_rank + count - 1
   local found = redis.call("ZRANGE", set, string.format("%.0f", first_rank), string.format("%.0f", last_rank), "WITHSCORES")
@@ -132,7 +134,7 @@ else
   ids = ready_ids()
 end
 
--- Read their messages, up to the read budget.
+-- Read the messages. The page ends early when the call has read its maximum number of bytes.
 local next_offset = #ids == limit and offset + limit or no_next_page
 local values, states, journals = {}, {}, {}
 local bytes = 0

@@ -1,20 +1,24 @@
 --- queue.purge: remove messages of a topic, or the whole topic.
--- Promises: messages in flight stay, unless the whole topic is removed; then nothing of it is left.
+-- Promises: messages in flight stay, unless the whole topic is removed. Removing a topic leaves nothing of it.
 -- KEYS: fence outcome queue
 -- ARGV:
---   state?: ready, delayed, waiting, dead or finished: remove messages in this state; topic: remove the whole topic; empty =
---     remove the messages with the given ids
+--   state?: ready, delayed, waiting, dead or finished = remove the messages in this state; topic = remove the whole topic;
+--     empty = remove the messages with the given ids
 --   is_forced?: 1 = remove the topic even while messages are in flight, empty = refuse that
---   id?+: of a message, empty = those in the state; with the state dead, only dead letters are removed, including those
---     that have moved to or from another topic
+--   id?+: id of a message, empty = all in the state. With the state dead, an id is removed only if it is a dead letter, which
+--     includes one that has moved to or from another topic
 -- Replies:
---   OK removed more inflight?:array with_streams?:array: number of removed messages; more = 1 when the caller must call again;
---     those of the given ids that stay because they are in flight; the removed jobs for queue.drop_streams
+--   OK removed more inflight?:array with_streams?:array: removed is the number of removed messages. more = 1 if the caller must
+--     call again. inflight has the given ids that stay because they are in flight. with_streams has the ids to pass to
+--     queue.drop_streams
 --   FIELD_INVALID field:text: refused: ids are given with the state ready or waiting
 --   TOPIC_IN_USE why:text: refused: messages are in flight, or the topic has subscriptions, or it is a subscription that was
 --     not removed with queue.unsubscribe
 --   TOPIC_UNKNOWN: refused: the whole topic is to be removed, but there is none
 -- Complexity: O(n log m) with n removed, at most 1000 a call, or 200 of a topic with jobs, and m in the state; reads about 8 MiB
+
+-- One call removes a limited number of messages, so that it does not block Redis. The node repeats the call while `more` is 1.
+-- The read budget limits the bytes that one call reads (see queue/lib/storage/read_budget).
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
 local Limits = require("limits")
@@ -51,13 +55,14 @@ if state == "topic" then
     return { TOPIC_IN_USE, "inflight" }
   end
 end
--- A purge has twice the usual budget, because it sends none of the records back.
+-- Starting below zero doubles the read budget. A purge can afford that, because it sends no records back.
 queue.bytes_read = -Limits.script_read_bytes_max
 local batch_max = config.has_jobs and Limits.jobs_at_once_max or Limits.queue_move_max
 
--- Each purge_ function returns how many messages it has removed, and whether more are left. `count`: how many it may remove.
+-- Each purge_ function returns how many messages it has removed, and whether more are left. `count` is the most that it may
+-- remove.
 
--- `id_of` finds the id in a member that is not a plain id.
+-- Removes the first messages of a sorted set. `id_of` extracts the id if the set's members are not plain ids.
 local function purge_set(set, count, id_of)
   local removed = 0
   for _, member in ipairs(redis.call("ZRANGE", set, 0, count - 1)) do
@@ -69,7 +74,8 @@ local function purge_set(set, count, id_of)
   return removed, redis.call("EXISTS", set) == 1
 end
 
--- Ids leave the list with their messages, so that none remains to be skipped.
+-- Removes ready messages, starting with those that have a priority. It pops ids from the ready list, because Ending.discard
+-- would leave them there for consumers to skip. Ids that the read budget does not cover are pushed back.
 local function purge_ready(count)
   local removed = purge_set(queue.urgent, count)
   local ids = redis.call("LPOP", queue.ready, math.max(count - removed, 1)) or {}
@@ -115,19 +121,21 @@ local function purge_state(name, count)
   return purge_set(queue.delayed, count)
 end
 
--- Whether a dead letter has moved away and is kept here as finished, or was sent here by another topic.
+-- Returns whether the message is a dead letter that has moved: either away, leaving a finished job here, or here from another
+-- topic.
 local function is_moved_letter(id)
   local ended_as = JobRecord.read(queue.messages, id).state
   if ended_as then
     return ended_as == "dead"
   end
-  -- Only the records of likely letters are read. Others would use up the budget in each repeat of the call.
+  -- A move gives a message an id that ends in "~" and 12 hex digits. Only such records are read, because reading the others
+  -- would use up the read budget again in every call.
   local has_id_of_move = string.find(id, "~%x%x%x%x%x%x%x%x%x%x%x%x$") ~= nil
   return has_id_of_move and Headers.was_sent_here(ReadBudget.read_record(queue, id))
 end
 
--- Decides about one given id: "remove", "inflight", "skip", or "undecided" if the read budget is too small to find out.
--- Without a state, any message is selected. With a state, only dead letters are; the state dead includes those that have moved.
+-- Decides what to do with one given id. Returns "remove", "inflight", "skip", or "undecided" if the read budget is used up.
+-- Without a state, any message can be removed. With a state, only a dead letter can, and with the state dead also a moved one.
 local function verdict_on(id)
   if state ~= "" and not redis.call("ZSCORE", queue.dead, id) then
     if state ~= "dead" then
@@ -144,7 +152,7 @@ local function verdict_on(id)
   return redis.call("HEXISTS", queue.messages, id) == 1 and "remove" or "skip"
 end
 
--- Also returns the ids that stay because they are in flight.
+-- Removes the messages with the given ids. Its third result lists the ids that stay because they are in flight.
 local function purge_ids()
   local removed, more, inflight_ids = 0, false, {}
   for at = FIRST.id, math.min(#ARGV, FIRST.id + Limits.queue_move_max - 1) do
@@ -167,7 +175,8 @@ local function purge_ids()
   return removed, more, inflight_ids
 end
 
--- Messages that wait for their ordering key go first, so that they do not become ready meanwhile.
+-- Removes the messages in all states, and then the topic's Redis keys. Messages that wait for an ordering key go first, because
+-- removing the messages ahead of them would make them ready.
 local function purge_topic()
   local removed = 0
   for _, name in ipairs({ "waiting", "delayed", "inflight", "ready", "dead", "finished" }) do
@@ -180,7 +189,8 @@ local function purge_topic()
   redis.call("UNLINK", queue.messages, queue.settings, queue.expiring, queue.keys_in_flight, queue.seen, queue.removed, queue.flow)
   redis.call("ZREM", queue.due, queue.ready)
   queue.packed_settings, queue.is_listed = nil, nil
-  -- Consumers that wait get the next message, as if they had come after the removal.
+  -- If consumers are waiting, create the topic again, as if they had arrived after the removal. The next publish then wakes
+  -- them.
   if not queue.shared and redis.call("EXISTS", queue.waiting_consumers) == 1 then
     Queue.mark_special(queue)
     Due.wake_owner_by(queue, queue.now_ms)
@@ -189,7 +199,7 @@ local function purge_topic()
 end
 
 Memory.ignore_maxmemory(queue.due)
-queue.with_streams = {}
+queue.with_streams = {} -- collects the ids of removed jobs that have a stream
 local removed, more, inflight_ids
 if state == "topic" then
   removed, more = purge_topic()
@@ -200,7 +210,7 @@ else
 end
 if state ~= "topic" and queue.is_listed then
   WaitingConsumers.wake(queue)
-  -- The owner of the partition deletes an empty topic, and deletes a list that has only ids of removed messages.
+  -- Wake the partition owner, which deletes the topic if it is empty, and the ready list if all its messages are removed.
   Due.wake_owner_by(queue, queue.now_ms)
 end
 local reply = { OK, removed, more and 1 or 0 }

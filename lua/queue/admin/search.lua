@@ -1,17 +1,21 @@
---- queue.search: read the searchable fields of some messages, in any state. The node compares them with the text.
+--- queue.search: read the searchable fields of a page of messages in any state. The node matches them against the search text.
 -- Promises: changes nothing. A message that exists from the first page to the last is on at least one, whatever happens to its
 --   state, if the same Redis process serves all pages.
 -- KEYS: fence messages ready delayed inflight urgent expiring ordering_queue dead removed shared?
 -- ARGV:
---   cursor: of HSCAN, 0 = from the beginning
+--   cursor: HSCAN cursor, 0 = from the beginning
 --   after?: in the first step of HSCAN, only the ids that sort after this one are read
 -- Replies:
---   OK cursor:text after:text total messages[id:text record:bytes error:text reason:text retries:bytes]: the arguments for the
---     next page, 0 and empty at the end; total is the number of messages in the queue; record is described in
---     queue/lib/storage/record; retries are the journal's entries of the steps that a delayed job will retry
+--   OK cursor:text after:text total messages[id:text record:bytes error:text reason:text retries:bytes]:
+--     cursor and after are the arguments for the next page, or 0 and empty at the end. total counts all messages of the queue.
+--     record is described in queue/lib/storage/record. retries has the journal entries of the steps that a delayed job will
+--     retry
 -- Complexity: O(1): about 200 fields, 50 messages or 256 KiB, and then the rest of one step of HSCAN, which returns all of
 --   a hash in its compact encoding
 -- Retry: read-only
+
+-- The script scans the hash `messages`, which has every message whatever its state. A message that changes state between pages
+-- is therefore not missed.
 local Count = require("queue.lib.delivery.count")
 local Journal = require("queue.lib.steps.journal")
 local JournalEntry = require("queue.lib.steps.journal_entry")
@@ -21,9 +25,10 @@ local Record = require("queue.lib.storage.record")
 local SharedPayloads = require("queue.lib.storage.shared_payloads")
 
 local steps_max, messages_max, bytes_max = 50, 50, 262144
--- HSCAN returns the values too, and each may have 1 MiB.
+-- The COUNT of each HSCAN. It is small because HSCAN also returns the values, and each may have 1 MiB.
 local fields_per_step = "4"
 
+-- Returns the entries of a job's journal, the stored record of its steps, for the steps that wait for a retry.
 local function retries_in(journal)
   local retries = {}
   if JournalEntry.has_state(journal, "retrying") then
@@ -37,6 +42,7 @@ local function retries_in(journal)
 end
 
 local function count_messages()
+  -- Tombstones count the ids that are still in the ready list although their messages were removed.
   local tombstones = redis.call("HGET", KEYS.removed, Queue.tombstone_total_field) or 0
   local total = redis.call("LLEN", KEYS.ready) - tombstones + Count.finished(KEYS.expiring)
   for _, set in ipairs({ KEYS.delayed, KEYS.inflight, KEYS.urgent, KEYS.ordering_queue, KEYS.dead }) do
@@ -45,7 +51,7 @@ local function count_messages()
   return total
 end
 
--- One step of HSCAN. Returns the next cursor, the ids that sort after `after`, their records by id, and the bytes that were read.
+-- Runs one HSCAN. Returns the next cursor, the ids that sort after `after`, their records by id, and the bytes that were read.
 local function scan_step(cursor, after)
   local next_cursor, fields = unpack(redis.call("HSCAN", KEYS.messages, cursor, "COUNT", fields_per_step))
   local ids, records, bytes = {}, {}, 0
@@ -60,7 +66,7 @@ local function scan_step(cursor, after)
   return next_cursor, ids, records, bytes
 end
 
--- The searchable fields of a message, and the `bytes` that were read besides its record.
+-- Returns the searchable fields of a message. The field `bytes` says how much was read in addition to its record.
 local function read_message(id, record)
   local delivered, reason, has_journal =
     unpack(redis.call("HMGET", KEYS.messages, Record.delivery_field .. id, Record.reason_field .. id, Record.journal_field .. id))
@@ -86,8 +92,9 @@ local function read_page(cursor, after)
   for _ = 1, steps_max do
     local next_cursor, ids, records, step_bytes = scan_step(cursor, after)
     bytes = bytes + step_bytes
-    -- One step returns all of a small hash, whose shared payloads may be large. Only such a step is split between pages, because
-    -- any other could cover more fields when it is repeated.
+    -- HSCAN returns a small hash all at once. A subscription's hash can be small although its payloads, which are in
+    -- KEYS.shared, are large. That result is split between pages by id. No other result can be split, because repeating its
+    -- cursor might return different fields.
     local is_whole_hash = cursor == "0" and next_cursor == "0"
     local can_split = is_whole_hash and KEYS.shared
     if can_split then

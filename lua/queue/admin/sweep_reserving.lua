@@ -4,11 +4,12 @@
 -- ARGV:
 --   cursor=0: 0 = from the beginning, else the cursor of the previous reply
 -- Replies:
---   OK cursor:digits: 0 at the end
+--   OK cursor:digits: the cursor for the next call, or 0 at the end
 -- Complexity: O(n log q) with n queues in a page, about 250, of q
 -- Retry: always safe
 local cursor, queues = unpack(redis.call("ZSCAN", KEYS.reserving, ARGV.cursor, "COUNT", 250))
 for at = 1, #queues, 2 do
+  -- Every existing queue is a member of `due`.
   if not redis.call("ZSCORE", KEYS.due, queues[at]) then
     redis.call("ZREM", KEYS.reserving, queues[at])
   end

@@ -1,25 +1,31 @@
 --- queue.claim: claim dead letters in order to move them to another topic.
--- Promises: while the claim runs, no other caller can move the messages or make them ready. A dead letter that another topic
---   sent here can be claimed even while it is ready: then no consumer gets it during the claim, as if it were delayed, and it
---   is ready again when the claim ends.
+-- Promises: until the claim ends, no other caller can move the messages or make them ready. A dead letter that another topic
+--   sent here can also be claimed while it is ready. It is then hidden from consumers until the claim ends.
 -- KEYS: fence outcome queue
 -- ARGV:
---   claim_ms: how long the claim runs, ms
+--   claim_ms: duration of the claim, ms
 --   which: dead = dead letters of this topic; sent = those that another topic sent here; all = both
---   max: maximum number of messages, at most 100; jobs that cannot resume count only towards the 100
---   offset=0: the number of dead letters to pass over when no ids are given
---   restart?: 1 = the reply has no journals, empty = it has them
---   id?+: of a message, empty = the first ones
+--   max: maximum number of messages, at most 100. Jobs that cannot resume count towards the 100, but not towards max
+--   offset=0: number of dead letters to skip when no ids are given
+--   restart?: 1 = jobs will start over, so the reply leaves out their journals
+--   id?+: id of a message, empty = take the first dead letters
 -- Replies:
 --   OK claimed_until:digits count more unexamined? letters[id:text delivered:bytes record:bytes reason:text traceback?:text
---     journal?:bytes unresumable?:text child_topics?:text]:
---     end of the claim in ms since 1970; count = number of messages that this request has
---     claimed, including its earlier calls; more = 1 when there are other dead letters, 2 when there may be more among the ready
---     messages; unexamined = number of given ids that the call did not reach; delivered and journal are described in
---     queue/lib/storage/record; reason = redrive for a message that was ready. Unless `which` is dead, journal is the one with
---     which the job resumes, and unresumable says why it cannot (see queue/lib/jobs/redrive); child_topics as in queue.kick
+--     journal?:bytes unresumable?:text child_topics?:text]: claimed_until is the end of the claim, ms since 1970.
+--     count is the number of messages that the request has claimed, including in earlier calls.
+--     more = 1 if there are other dead letters, or 2 if there may be more among the ready messages.
+--     unexamined counts the given ids that the call did not reach.
+--     Letters are described in queue/lib/storage/record. reason is redrive for a message that was ready.
+--     Unless `which` is dead, the job resumes with journal, or unresumable says why it cannot (see queue/lib/jobs/redrive).
+--     child_topics is as in queue.kick
 -- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/storage/read_budget
 -- Retry: safe with the same request id; a retry claims what is left of the same messages
+
+-- Dead letters move to a dead-letter topic, and a redrive moves them back or onwards. The two topics may be in different
+-- partitions, so a move takes three calls: queue.claim here, queue.move_in at the destination, and queue.end_claim here. A
+-- claim is a time-limited lock on a message, stored in its reason field. It expires if the node dies during the move.
+--
+-- In a dead-letter topic, the letters that other topics have sent are ordinary ready messages.
 local Idempotency = require("lib.idempotency")
 local Claimable = require("queue.lib.jobs.claimable")
 local ClaimOutcome = require("queue.lib.storage.claim_outcome")
@@ -43,7 +49,8 @@ local messages, now_ms = queue.messages, queue.now_ms
 local request = { is_redrive = ARGV.which ~= "dead", only_sent = ARGV.which == "sent", restarts = ARGV.restart == "1" }
 local no_more, more_dead, maybe_more_ready = 0, 1, 2 -- the values of `more`
 
--- Returns the selection of a first call (see queue/lib/jobs/claimable), and the value of `more`.
+-- Selects the letters for a request that is not a retry. Returns the selection (see queue/lib/jobs/claimable) and the value of
+-- `more`.
 local function select_letters()
   -- Ready messages are searched only if dead letters were sent to this topic.
   local may_have_ready = request.is_redrive and redis.call("HEXISTS", queue.flow, Flow.sent_here_field) == 1
@@ -59,6 +66,7 @@ local function select_letters()
   return page, may_have_ready and maybe_more_ready or more_dead
 end
 
+-- Builds the outcome, which is stored so that a retry of the request claims the same messages.
 local function new_outcome(selection, more)
   local ids = {}
   for number, letter in ipairs(selection.letters) do
@@ -67,7 +75,8 @@ local function new_outcome(selection, more)
   return { unexamined = selection.unexamined or 0, more = more, first_claimed_at = string.format("%.0f", now_ms), ids = ids }
 end
 
--- Hides a ready message from consumers. One that was claimed before is delayed already.
+-- Hides a ready message from consumers by delaying it. A message that was claimed before is already delayed. An id in the ready
+-- list gets a tombstone, which makes consumers skip it.
 local function delay_until(id, due_at)
   local is_delayed = redis.call("ZSCORE", queue.delayed, id)
   if not is_delayed then
@@ -102,7 +111,8 @@ local has_ready = false
 for number, letter in ipairs(letters) do
   if letter.is_ready then
     has_ready = true
-    -- The first message goes back last, so that it is at the head again.
+    -- When the claim expires, each message is pushed onto the head of the queue. A fraction of a millisecond makes the first
+    -- message due last, which restores the original order.
     delay_until(letter.id, claimed_until + (#letters - number) / Scores.due_positions_per_ms)
   end
   redis.call("HSET", messages, Record.reason_field .. letter.id, Record.with_claim(letter.reason, claimed_until))

@@ -1,28 +1,30 @@
 --- queue.dead_groups: group a page of the dead letters by their reason and error.
--- Promises: changes nothing. Errors that differ only in numbers, ids and email addresses form one group, but an HTTP status
---   sets them apart. Letters that come or go between pages may be missed or counted twice.
+-- Promises: changes nothing. Errors that differ only in numbers, ids and email addresses form one group, but different HTTP
+--   statuses form different groups. Letters that arrive or leave between pages may be missed or counted twice.
 -- KEYS: fence messages dead
 -- ARGV:
 --   offset: number of letters to skip, from the oldest
 -- Replies:
---   OK total next groups[group:text reason:text error:text first_ms:digits last_ms:digits ids:text]: next is the offset of the
---     following page; reason and error are those of the newest letter; ids are oldest first, with a <nul> between them
+--   OK total next groups[group:text reason:text error:text first_ms:digits last_ms:digits ids:text]: total counts all dead
+--     letters, and next is the offset of the following page. reason and error come from the group's newest letter. ids are
+--     separated by <nul>, oldest first
 -- Complexity: O(log m + n) with m dead letters and n = 400
 -- Retry: read-only
 local Record = require("queue.lib.storage.record")
 
 local page_max, compared_bytes_max = 400, 100
 
--- The quotes around an address count as part of it, because Python chooses them by its characters.
+-- Quotes count as part of an email address, because Python's repr chooses ' or " depending on the characters of the address.
 local address_character = "[%w%.%+%-_'\"\128-\255]"
 local email_address = "%f" .. address_character .. address_character .. "+@[%w%-\128-\255]+%." .. address_character .. "+"
 
--- The user and host of a URL stay, so that errors of different servers are different groups.
+-- Replaces the email addresses in a word with "@". A URL keeps its user@host, so that errors of different servers stay apart.
 local function without_addresses(word)
   return string.find(word, "://", 1, true) and word or (string.gsub(word, email_address, "@"))
 end
 
--- What the errors of a group have in common.
+-- Returns the pattern by which an error is grouped: its HTTP status, if any, and the start of its text, with placeholders for
+-- email addresses, numbers and hexadecimal ids.
 local function pattern_of(text)
   text = string.sub(text, 1, 4 * compared_bytes_max)
   if string.find(text, "@", 1, true) then

@@ -1,6 +1,6 @@
 --- queue.end_claim: end the claim on dead letters.
--- Promises: messages that were moved to another topic are removed here, or kept as finished; the others are as they were
---   before the claim. Messages that another caller has claimed since are left alone.
+-- Promises: messages that have moved to another topic are removed here, or kept as finished. Otherwise they return to their
+--   state before the claim. Messages that another caller has claimed since are left alone.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   claimed_until: end of the claim, from the reply of queue.claim
@@ -10,6 +10,9 @@
 -- Replies:
 --   OK ended: number of claims that ended
 -- Complexity: O(n log m) with n messages, at most 100, and m dead letters
+
+-- This is the last call of a move between topics, after queue.claim has locked the messages here and queue.move_in has tried to
+-- store them at the destination. The claim's end time identifies the claim.
 local Idempotency = require("lib.idempotency")
 local Ending = require("queue.lib.delivery.ending")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
@@ -28,6 +31,8 @@ if early_reply then
 end
 local ended = 0
 
+-- Removes the claim from a message. A dead letter stays dead. A message that was ready has been delayed during the claim, and
+-- returns to the head of the queue.
 local function restore(id, reason)
   if redis.call("ZREM", queue.delayed, id) == 0 then
     redis.call("HSET", queue.messages, Record.reason_field .. id, Record.without_claim(reason))
@@ -37,10 +42,12 @@ local function restore(id, reason)
   Message.make_ready(queue, id, (Record.attributes_of(redis.call("HGET", queue.messages, id) or "")), true)
 end
 
+-- Go through the ids backwards, so that messages that return to the head of the queue keep their order.
 for at = math.min(#ARGV, FIRST.id + 99), FIRST.id, -1 do -- at most 100, as in queue.claim
   local id = ARGV[at]
   local reason = redis.call("HGET", queue.messages, Record.reason_field .. id)
   if reason and Record.claimed_until(reason) == tonumber(ARGV.claimed_until) then
+    -- A dead job that has moved ends here as "dead", so that its state can still be queried if finished jobs are kept.
     if ARGV.has_moved == "1" and queue.config.has_jobs and redis.call("ZSCORE", queue.dead, id) then
       if ARGV.restarted == "1" then
         Redrive.supersede_run(queue, id, JobRecord.read(queue.messages, id), Journal.read(queue.messages, id) or "")
@@ -56,7 +63,7 @@ for at = math.min(#ARGV, FIRST.id + 99), FIRST.id, -1 do -- at most 100, as in q
   end
 end
 WaitingConsumers.wake(queue)
--- As long as the dead-letter topic accepts them, the owner sends the next ones without a pause.
+-- After a successful move, wake the partition owner to send the next dead letters to the dead-letter topic at once.
 if ARGV.has_moved == "1" and queue.config.dead_letter_topic then
   Due.wake_owner_by(queue, queue.now_ms)
 end

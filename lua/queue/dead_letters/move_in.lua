@@ -1,21 +1,30 @@
 --- queue.move_in: store messages that are moved here from another topic.
 -- Promises: either all messages are stored or none. Each is stored once, however often the move is repeated within an hour.
---   None is stored after their claim has ended, because another caller may have claimed them by then. A move skips
---   deduplication by message id: a message gets the requested name if that is free in the topic, else the id that was made for
---   this move. A message with a name returns to its own topic, and drops no other message there.
+--   Nothing is stored after the claim has ended, because another caller may have claimed the messages by then. Deduplication by
+--   message id does not apply: a message is stored under `name` if that id is free, and otherwise under `id`. A message with a
+--   name is returning to its original topic, and no other message is dropped to make room for it.
 -- KEYS: fence topic_settings shared due sessions part+
 -- ARGV:
 --   subscription?: the only subscription that gets them, empty = all queues that get published messages
 --   claimed_until?: end of their claim by the clock of this server, in ms since 1970; empty = they are not claimed
---   options?: for each message priority, ttl_ms, key and headers, packed; empty = no message has any
---   journals?: for each message its journal or an empty text, packed; empty = no message has one
+--   options?: packed list with each message's priority, ttl_ms, key and headers; empty = no message has options
+--   journals?: packed list with each message's journal or an empty string; empty = no message has a journal
 --   id+: id of the message, made for this move
 --   name?+: requested id in this topic, empty = use the id above
 --   data+: its payload, opaque bytes
 -- Replies:
 --   OK stored: number of messages that were new
 --   CLAIM_EXPIRED now_ms: refused: the claim has ended; now_ms is the time of this server
+--   TOPIC_FULL (from queue/lib/publishing/store): refused: the messages would exceed the queue's max_length
 -- Complexity: O(n s log m) with n messages, at most 100, s subscriptions, at most 16, and m messages of one
+
+-- This is the second call of a move of dead letters, between queue.claim and queue.end_claim at the source. The node makes an
+-- id for each message's move. The sorted set `seen` remembers that id, so a repeated move is recognized even after the message
+-- has been consumed.
+--
+-- KEYS.part has the Redis keys of each receiving queue: the subscriptions that the node knows, or else the topic's own queue.
+-- If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one. A job's journal is the stored record
+-- of its steps, signals and errors (see queue/lib/steps/journal_entry).
 local Clock = require("lib.clock")
 local Ending = require("queue.lib.delivery.ending")
 local Chain = require("queue.lib.jobs.chain")
@@ -59,7 +68,8 @@ local function is_taken(name)
   return queues[1].shared and redis.call("HEXISTS", queues[1].shared, name) == 1
 end
 
--- A job that was kept when it moved away as a dead letter makes room for its return. Returns its job record.
+-- Frees the id of a returning job, by removing the finished copy that was kept here when the job moved away as a dead letter.
+-- Returns that copy's job record, or nil.
 local function remove_moved_job(name)
   local moved
   for _, queue in ipairs(queues) do
@@ -72,7 +82,7 @@ local function remove_moved_job(name)
   return moved
 end
 
--- The messages of this call that were not moved in before.
+-- Returns the messages of this call that no earlier call has stored.
 local function new_messages()
   local options = Options.decode(ARGV.options)
   local journals = ARGV.journals ~= "" and cmsgpack.unpack(ARGV.journals) or {}
@@ -95,13 +105,17 @@ local function new_messages()
   return messages
 end
 
--- Returns the function that Store.message calls to acquire the message's slots. It first restores the marks of a job, because
--- they say in which chain a cleanup waits. `old_job`: the job record that stayed here when the job moved away, or empty.
+-- Returns the callback with which Store.message acquires a slot of the message's ordering key. The callback first restores the
+-- job record, because a cleanup (see queue.on_failure) must also wait behind the other cleanups of the job that the record
+-- names.
+-- `old_job` is the job record that stayed here when the job moved away, or an empty table.
 local function slot_acquirer(message, old_job)
   return function(queue, stored_id, key)
     if old_job.in_saga then
       JobRecord.create_returned(queue.messages, stored_id, old_job.keep_ms)
     end
+    -- A returning job keeps its output stream. If the job has run before but its record is gone, its stream must begin with a
+    -- gap.
     local has_outlived_record = message.name ~= "" and message.journal ~= "" and not old_job.state
     if old_job.has_stream then
       Queue.mark_jobs(queue)
@@ -127,7 +141,7 @@ local function store(message, present)
   message.options.keep_ms = old_job.keep_ms
   message.options.acquire = slot_acquirer(message, old_job)
   for _, queue in ipairs(queues) do
-    -- The ids that a queue keeps for deduplication concern only publishes.
+    -- dedup_ms applies only to publishes, so forget that this id was seen.
     redis.call("ZREM", queue.seen, stored_id)
     redis.call("HSET", queue.flow, Flow.sent_here_field, 1)
   end
@@ -159,7 +173,7 @@ if refusal then
   return refusal
 end
 
--- A message that returns to its own topic drops no other.
+-- A message that returns to its original topic must not displace others, even with overflow = drop_oldest.
 local has_returning = false
 for _, message in ipairs(messages) do
   has_returning = has_returning or message.name ~= ""

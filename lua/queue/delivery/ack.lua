@@ -3,14 +3,18 @@
 --   others. The next message of an ordering key becomes ready. If a limit of the topic blocked a waiting consumer, it is woken.
 -- KEYS: fence settings messages inflight outcome? queue
 -- ARGV:
---   results?: for each message its result, opaque bytes or empty, packed; empty = none has one
+--   results?: packed list with each message's result, as opaque bytes or empty; empty = no message has a result
 --   id+: id of a message
 --   delivery?+: attempt and time of its delivery, empty = the current one
 --   generation?+: generation of its delivery, empty = the current one
 -- Replies:
---   OK codes:text[]: for each message OK or the code of its refusal. Only the first ones may have one: 200 in a topic with
---     jobs, fewer at the read budget (see queue/lib/storage/read_budget). Call again for the others
+--   OK codes:text[]: for each message, OK or the code of its refusal, such as RECEIPT_EXPIRED. The list ends early after 200
+--     messages in a topic with jobs, or at the read budget. Call again with the remaining messages
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight
+
+-- Called when a consumer has finished its work on messages. The arguments id, delivery and generation are the parts of the
+-- delivery's receipt (see queue/lib/delivery/receipt). The read budget limits the bytes that one call reads
+-- (see queue/lib/storage/read_budget).
 local Clock = require("lib.clock")
 local Fence = require("lib.fence")
 local Idempotency = require("lib.idempotency")
@@ -22,7 +26,7 @@ local installed, packed_settings = found[1], found[2]
 if installed ~= ARGV.fence then
   return Fence.refusal(installed, ARGV.fence)
 end
-local has_settings = packed_settings and packed_settings ~= ""
+local has_settings = packed_settings and packed_settings ~= Queue.plain_list_settings
 local is_subscription = KEYS.shared ~= nil
 if has_settings or is_subscription then
   local refusal = Queue.refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
@@ -41,7 +45,8 @@ local generation = string.match(ARGV.fence, Fence.generation_pattern)
 local now_digits = Clock.now_digits()
 local reply = { OK }
 
--- A topic without settings is a plain list. An acknowledgement only deletes the message, which needs two keys.
+-- The fast path is for a plain list: a topic without settings, message options or waiting consumers. There an acknowledgement
+-- only deletes the message, which needs two Redis keys.
 if not has_settings then
   local plain = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = now_digits }
   local acked = Delivery.acknowledge(plain, ARGV, FIRST.id, generation, reply)
@@ -51,7 +56,7 @@ if not has_settings then
   return reply
 end
 
--- With settings, it may also keep a result, free an ordering key and wake consumers.
+-- In any other topic, an acknowledgement may also store a result, free an ordering key and wake consumers.
 local now_ms = now_digits + 0
 local queue = Queue.with_settings(KEYS.queue, packed_settings, now_ms)
 local end_acked = Delivery.ack_ender(queue, ARGV.results)

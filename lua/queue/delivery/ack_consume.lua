@@ -1,7 +1,7 @@
 --- queue.ack_consume: acknowledge delivered messages, and deliver the topic's next ones.
--- Promises: the same as queue.ack followed by queue.consume, in one step. With if_acked, nothing is delivered if nothing was
---   acknowledged. If a limit of the topic blocked a waiting consumer, it gets the capacity that the acknowledgement frees
---   before the caller does.
+-- Promises: the same as queue.ack followed by queue.consume, atomically. With if_acked, nothing is delivered if nothing was
+--   acknowledged. Capacity that the acknowledgement frees goes first to waiting consumers that a limit of the topic has
+--   blocked.
 -- KEYS: fence settings due messages ready inflight outcome? queue
 -- ARGV:
 --   max: maximum number of messages to deliver
@@ -10,15 +10,18 @@
 --   overrides?: 1 = visibility_ms applies even if the topic has its own visibility timeout, empty = the topic's applies
 --   if_acked?: 1 = deliver nothing if nothing was acknowledged, empty = deliver in any case
 --   keeps_only_changes?: 1 = keep no outcome if nothing was acknowledged or delivered, empty = keep it in any case
---   results?: for each message its result, opaque bytes or empty, packed; empty = none has one
---   id+: of a message to acknowledge
+--   results?: packed list with each message's result, as opaque bytes or empty; empty = no message has a result
+--   id+: id of a message to acknowledge
 --   delivery?+: attempt and time of its delivery, empty = the current one
 --   generation?+: generation of its delivery, empty = the current one
 -- Replies:
---   OK codes:text[] messages[id:text receipt:text attempt record:bytes]: for each message to acknowledge OK or the code of its
---     refusal; then the delivered messages, as in queue.consume. If there are fewer codes, as in queue.ack, nothing is delivered
+--   OK codes:text[] messages[id:text receipt:text attempt record:bytes]: codes is as in queue.ack, and messages as in
+--     queue.consume. If the list of codes ends early, nothing is delivered
 -- Complexity: O(n log f) with n messages acknowledged and delivered, at most 1000 each, and f in flight; processes as many
 --   due messages as queue.consume
+
+-- A busy consumer acknowledges its messages and asks for more in one request, which saves a round trip. This script never waits
+-- for a message. An outcome is the stored result of a request with a request id, which a retry gets instead of running again.
 local Fence = require("lib.fence")
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
@@ -49,7 +52,7 @@ local plain = {
 }
 local codes_at = 2 -- an outcome is OK, the list of codes, and the deliveries
 if first_outcome and type(first_outcome[codes_at]) ~= "table" then
-  -- Layout 2 kept the codes without a list around them.
+  -- Scripts of data layout 2 stored this outcome. They put the codes directly after OK, and not in a nested list.
   local count = (#ARGV - FIRST.id + 1) / Delivery.stride
   local first_codes = { unpack(first_outcome, codes_at, codes_at + count - 1) }
   return Delivery.deliver_again(plain, first_outcome, codes_at + count, KEYS.outcome, { OK, first_codes })
@@ -57,9 +60,11 @@ elseif first_outcome then
   return Delivery.deliver_again(plain, first_outcome, codes_at + 1, KEYS.outcome, { OK, first_outcome[codes_at] })
 end
 
--- The fast path is for a plain list for which the time of the next due work is known.
+-- The fast path is for a plain list: a topic without settings, message options or waiting consumers. `due_at` is when the topic
+-- next needs background work. It must be in the future, so that no such work is due now. It must also be no later than the new
+-- deliveries' timeout, so that it needs no update.
 local due_at = tonumber(redis.call("ZSCORE", KEYS.due, KEYS.ready) or nil)
-local has_settings = packed_settings and packed_settings ~= ""
+local has_settings = packed_settings and packed_settings ~= Queue.plain_list_settings
 local is_plain = not has_settings and due_at and due_at > now_ms and due_at <= request.ends_at
 if not is_plain and not KEYS.flow then
   return { TOPIC_KEYS_WANTED, Queue.for_this_call }
@@ -83,7 +88,7 @@ else
     Memory.ignore_maxmemory(queue.due)
   end
   Delivery.after_acks(queue)
-  -- A consumer that was woken because of the freed capacity now has a message kept for it, too.
+  -- Delivery.after_acks may have woken waiting consumers. A message is reserved for each, so the caller gets only what is left.
   due_at = ProcessDue.run_if_due(queue, tonumber(redis.call("ZSCORE", queue.due, queue.ready) or nil))
   local has_all_codes = FIRST.id + Delivery.stride * #codes > #ARGV
   if has_all_codes then
@@ -91,7 +96,8 @@ else
   end
 end
 local has_delivered = #outcome > codes_at
--- A caller that waits for messages next needs the outcome even if nothing has changed. Its retry must take no other messages.
+-- By default, the outcome is stored even if nothing has changed. The caller may go on to wait for messages, and a retry of its
+-- request must not take additional ones.
 if acked > 0 or has_delivered or ARGV.keeps_only_changes ~= "1" then
   Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome)
 end

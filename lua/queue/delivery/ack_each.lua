@@ -1,6 +1,6 @@
 --- queue.ack_each: serve several requests that each acknowledge one message of a topic, without a result.
--- Promises: the same as queue.ack for one request after the other. If one of them is a retry, none is served (see
---   queue/lib/delivery/each_request).
+-- Promises: the effect is that of calling queue.ack for each request in order. If any request is a retry, none is served
+--   (see queue/lib/delivery/each_request).
 -- KEYS: fence queue outcome+
 -- ARGV:
 --   fingerprints?: number:fingerprint of each request with a request id, separated by spaces
@@ -11,6 +11,9 @@
 -- Replies:
 --   OK served:text[]: for each request that was served, OK or the code of its refusal
 -- Complexity: the same as queue.ack, with n requests
+
+-- A node calls this script when it has several such requests for one topic, because one call costs less than many. The node
+-- sends each request that was not served to queue.ack.
 local Delivery = require("queue.lib.delivery.delivery")
 local EachRequest = require("queue.lib.delivery.each_request")
 local Receipt = require("queue.lib.delivery.receipt")
@@ -21,6 +24,7 @@ local refusal, outcomes = EachRequest.open(KEYS.fence, ARGV.fence, queue, ARGV.f
 if refusal then
   return refusal
 end
+-- In a topic with settings, this callback ends each acknowledged message. Without it, messages are simply deleted.
 local end_acked
 if queue.packed_settings then
   end_acked = Delivery.ack_ender(queue, "")
@@ -29,7 +33,7 @@ local acked_count = Delivery.acknowledge(queue, ARGV, FIRST.id, Receipt.generati
 if end_acked and acked_count > 0 then
   Delivery.after_acks(queue)
 end
--- The reply has a code for each request after its own OK. A refused request keeps no outcome.
+-- Store the outcome of each successful request, so that its retry gets OK too. The requests' codes begin at reply[2].
 for number = 1, #reply - 1 do
   EachRequest.keep_own_outcome(reply[number + 1] == OK and outcomes[number], ARGV.keep_ms, OK)
 end

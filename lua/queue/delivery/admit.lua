@@ -1,18 +1,23 @@
 --- queue.admit: decide whether a delivered job may begin its steps while memory is short.
--- Promises: a job that has a step is always admitted. Of the others, each consumer gets one at a time: the next when the last has
---   left flight, or when the queue has admitted none for a minute, because that job may be waiting for another. With `is_full`,
---   the whole queue gets one at a time, and the next only when the last has ended. So at most one more journal grows.
---   `is_full` does not apply to children and cleanups, because the last job may be their own.
+-- Promises: a job that has already stored a step is always admitted. Each consumer may begin one other job at a time. Its next
+--   job is admitted when the previous one is no longer in flight, or when the queue has admitted none for a minute. With
+--   is_full, the whole queue may begin one job, and the next only when that one has ended. is_full does not apply to children
+--   and cleanups, because the admitted job may be waiting for them.
 -- KEYS: fence admitted queue
 -- ARGV:
---   id: of the message
+--   id: id of the message
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
 --   is_full=0: 1 = Redis is at maxmemory
 -- Replies:
 --   OK is_admitted: 1 = the job may begin, 0 = it should be postponed
+--   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): refused: the visibility timeout has passed, or the delivery was nacked
 -- Complexity: O(b) with b bytes in the last page of the journal
 -- Retry: always safe
+
+-- This is back pressure for durable jobs. The result of a step that has run is always stored in the job's journal, however full
+-- Redis is. So the only safe time to hold a job back is before its first step. Some jobs must still begin, because only
+-- finished jobs free memory, and a running job may be waiting for one that has not begun.
 local Memory = require("lib.memory")
 local Receipt = require("queue.lib.delivery.receipt")
 local Job = require("queue.lib.jobs.job")
@@ -42,8 +47,8 @@ end
 
 local admission_keep_ms = 60000 -- after this time without an admission, the next job is admitted in any case
 
--- The hash `admitted` has the last admitted job of each consumer. That of the whole queue is under the empty name, which no
--- consumer has.
+-- The hash `admitted` maps each consumer's name to its last admitted job. The whole queue's last job is stored under the empty
+-- name, which no consumer can have.
 local whole_queue = ""
 
 -- At maxmemory, the whole queue gets one job at a time.

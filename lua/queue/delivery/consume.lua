@@ -1,7 +1,7 @@
 --- queue.consume: deliver the next messages of a topic, or wait for one.
--- Promises: a delivered message is invisible until its visibility timeout has passed by Redis time. After that it is delivered
---   again unless it was acknowledged; after max_deliveries deliveries it becomes a dead letter. Higher priorities come first,
---   and within a priority the oldest message. A message that is kept for a woken consumer is not given to another.
+-- Promises: a delivered message is invisible until its visibility timeout has passed by Redis time. Unless it was acknowledged,
+--   it is then delivered again, or becomes a dead letter after max_deliveries deliveries. Higher priorities come first, and
+--   within a priority the oldest message. A message that is reserved for a woken consumer is not given to another.
 -- KEYS: fence settings due messages ready inflight outcome? queue
 -- ARGV:
 --   max: maximum number of messages
@@ -9,14 +9,19 @@
 --   consumer: name of the consumer
 --   overrides?: 1 = visibility_ms applies even if the topic has its own visibility timeout, empty = the topic's applies
 --   consumer_id?: session:number of a consumer that waits, empty = it does not wait
---   session_ms=0: how long the consumer_id keeps its position in the queue if there is no message for it, ms; 0 = it takes no
---     place
+--   session_ms=0: how long the consumer stays in the wait queue if there is no message, ms; 0 = it does not join the wait queue
 -- Replies:
---   OK messages[id:text receipt:text attempt record:bytes]: receipt is generation.attempt.time.id; attempt is negative if the
---     message should be handled alone (see queue/lib/delivery/poison_messages); record is the publish time in ms, a space, and
---     the payload, or a form with attributes (see queue/lib/storage/record)
+--   OK messages[id:text receipt:text attempt record:bytes]: the deliveries, if any. receipt is generation.attempt.time.id.
+--     attempt is negative if the message should be handled alone (see queue/lib/delivery/poison_messages).
+--     record has the publish time, any attributes and the payload (see queue/lib/storage/record)
 -- Complexity: O(n log f) with n = max, at most 1000, and f in flight; processes at most 1000 timed-out deliveries
 --   and 100 due messages of each other kind
+
+-- A script cannot block. To wait, a consumer joins the topic's wait queue and gets an empty reply. A later publish wakes its
+-- node, which calls this script again (see queue/lib/delivery/waiting_consumers).
+--
+-- The script tries two fast paths before the general one. Only the general path does the topic's due work, such as requeueing
+-- timed-out deliveries and ending delays. The topic's score in KEYS.due is the time at which such work is next due.
 local Clock = require("lib.clock")
 local Fence = require("lib.fence")
 local Idempotency = require("lib.idempotency")
@@ -34,20 +39,22 @@ if installed ~= ARGV.fence then
   return Fence.refusal(installed, ARGV.fence)
 end
 
--- The fast path for one message of a topic without settings, for which the time of the next due work is known. It comes before
--- the functions that the other cases need, because creating those costs more than the whole fast path.
+-- The first fast path delivers one message of a topic with no configured settings. It comes before the functions that the other
+-- paths need, because defining those costs more than this whole path.
 local consumer_id = ARGV.consumer_id
--- Only a call with all keys of the queue has `flow`, and only a subscription has `shared`.
+-- A topic with empty settings may have waiting consumers, and messages with attributes such as a priority. Checking for those
+-- needs all Redis keys of the queue, which were sent if KEYS.flow is there. KEYS.shared is sent only for a subscription.
 local has_empty_settings = packed_settings == Queue.empty_settings and KEYS.flow and not KEYS.shared
--- A plain list, whose settings are "", has neither attributes nor waiting consumers. A topic with empty settings may have both.
-local wants_one_plain = ARGV.max == "1" and (has_empty_settings or (packed_settings == "" and consumer_id == ""))
+-- A plain list is a topic that has neither waiting consumers nor messages with attributes.
+local wants_one_plain = ARGV.max == "1"
+  and (has_empty_settings or (packed_settings == Queue.plain_list_settings and consumer_id == ""))
 local is_new_request = wants_one_plain and (ARGV.fingerprint == "" or redis.call("EXISTS", KEYS.outcome) == 0)
 local due_score = is_new_request and redis.call("ZSCORE", KEYS.due, KEYS.ready)
 if due_score and due_score ~= "inf" then
   local now_ms, us = Clock.now_digits()
   local ends_at = now_ms + ARGV.visibility_ms
-  -- `due` needs no update if the next due time of the topic is in the future, and not after the end of this delivery.
-  -- The score is a string, which a subtraction converts without a call of tonumber.
+  -- The due time must be in the future, so that no work is due now. It must also be no later than this delivery's timeout, so
+  -- that it needs no update. The score is a string, and subtraction converts it without a call of tonumber.
   local may_take = due_score - now_ms > 0 and due_score - ends_at <= 0
   if may_take and has_empty_settings then
     may_take = WaitingConsumers.may_take_head(KEYS.waiting_consumers, KEYS.urgent, KEYS.removed, consumer_id, now_ms)
@@ -62,7 +69,7 @@ if due_score and due_score ~= "inf" then
       priority, expires_at, key = Record.attributes_of(record)
     end
     if has_empty_settings and (previous_delivery or expires_at > 0) then
-      -- The message may have expired, or have to be delivered alone. The general path decides.
+      -- The message may have expired, or may have to be delivered alone. Put it back, and let the general path decide.
       redis.call("LPUSH", KEYS.ready, id)
     elseif record then
       local generation = Receipt.generation_of(ARGV.fence)
@@ -84,8 +91,8 @@ if due_score and due_score ~= "inf" then
   end
 end
 
--- Check the keys, and reply to a retry with the deliveries of the first call.
-local has_settings = packed_settings and packed_settings ~= ""
+-- Check that the call has the Redis keys that the topic needs. Then reply to a retry with the deliveries of its first call.
+local has_settings = packed_settings and packed_settings ~= Queue.plain_list_settings
 if has_settings or KEYS.shared then
   local refusal = Queue.refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
   if refusal then
@@ -110,13 +117,13 @@ if ARGV.fingerprint ~= "" then
       WaitingConsumers.settle(Queue.with_settings(KEYS.queue, packed_settings, request.now_ms + 0), consumer_id, 0, false)
     end
     local queue = { messages = KEYS.messages, inflight = KEYS.inflight, shared = KEYS.shared, now_ms = request.now_ms }
-    local deliveries_at = 2 -- they follow the code
+    local deliveries_at = 2 -- in the stored outcome, the deliveries follow the reply code
     return Delivery.deliver_again(queue, first_outcome, deliveries_at, KEYS.outcome, reply)
   end
   outcome = { OK }
 end
 
--- The second fast path: any number of messages of a plain list for which the time of the next due work is known.
+-- The second fast path delivers any number of messages of a plain list, under the same condition on the due time.
 due_score = redis.call("ZSCORE", KEYS.due, KEYS.ready)
 local is_plain = not has_settings and consumer_id == "" and due_score
 if is_plain and due_score - request.now_ms > 0 and due_score - request.ends_at <= 0 then
@@ -128,7 +135,7 @@ if is_plain and due_score - request.now_ms > 0 and due_score - request.ends_at <
   return reply
 end
 
--- The general path needs all keys of the queue. A call with only the common keys lacks `flow`.
+-- The general path needs all Redis keys of the queue. If KEYS.flow is missing, the caller has sent only the first few.
 if not KEYS.flow then
   return { TOPIC_KEYS_WANTED, Queue.for_this_call }
 end

@@ -1,6 +1,6 @@
 --- queue.consume_each: serve several requests that each take one message of a topic, and do not wait.
--- Promises: the same as queue.consume for one request after the other. Only requests that get a message are served, and none if
---   one of them is a retry (see queue/lib/delivery/each_request).
+-- Promises: the effect is that of calling queue.consume for each request in order. Only requests that get a message are served.
+--   If any request is a retry, none is served (see queue/lib/delivery/each_request).
 -- KEYS: fence queue outcome+
 -- ARGV:
 --   visibility_ms: visibility timeout of the deliveries, ms
@@ -11,6 +11,9 @@
 -- Replies:
 --   OK served[id:text receipt:text attempt record:bytes]: for each request that was served, its message as in queue.consume
 -- Complexity: the same as queue.consume, with n requests
+
+-- A node calls this script when it has several such requests for one topic, because one call costs less than many. The node
+-- sends each request that was not served to queue.consume.
 local Limits = require("limits")
 local EachRequest = require("queue.lib.delivery.each_request")
 local ProcessDue = require("queue.lib.delivery.process_due")

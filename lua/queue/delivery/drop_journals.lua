@@ -2,12 +2,17 @@
 -- Promises: a job that may run again keeps its journal. So does a parent in a saga, whose children may yet be undone.
 -- KEYS: fence queue
 -- ARGV:
---   bytes_max: journals of up to this size stay
---   id+: of a message
+--   bytes_max: only journals larger than this are deleted
+--   id+: id of a message
 -- Replies:
---   OK examined dropped: how many of the ids the call has reached, and how many journals it has deleted
+--   OK examined dropped: the number of ids that the call has examined, and the number of journals that it has deleted
 -- Complexity: O(n + p) with n ids, at most 1000, and p pages of their journals, within the read budget
 -- Retry: always safe
+
+-- Called when memory is short. A job's journal is the stored record of its steps, signals and errors
+-- (see queue/lib/steps/journal_entry). A job that has succeeded can do without it, and keeps its result. A saga is a job that
+-- has cleanups (see queue.on_failure), together with its descendants. The read budget limits the bytes that one call reads
+-- (see queue/lib/storage/read_budget).
 local Memory = require("lib.memory")
 local Journal = require("queue.lib.steps.journal")
 local JournalPages = require("queue.lib.steps.journal_pages")

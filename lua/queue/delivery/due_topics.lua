@@ -1,11 +1,15 @@
---- queue.due_topics: list the topics of a partition that need work, and say when the next does; called by its owner.
--- Promises: changes nothing except the recorded time of the owner's next check. The owner is woken if a topic needs work before
---   that time.
+--- queue.due_topics: list a partition's topics that have due work, and say when the next will; called by the partition owner.
+-- Promises: changes nothing except the recorded time of the partition owner's next check. That node is woken if a topic needs
+--   work before then.
 -- KEYS: fence duty due
 -- Replies:
---   OK left_ms topics:bytes[]: time until the next topic is due, -1 = none is; for each of at most 64 due topics, the key of
---     its ready messages
+--   OK left_ms topics:bytes[]: left_ms is the time until the next topic is due, -1 = never. topics has at most 64 due topics,
+--     each named by the Redis key of its ready list
+--   DUTY_STALE (from lib/duty): refused: the caller is no longer the partition owner
 -- Complexity: O(log t) with t topics for which something will be due
+
+-- The partition owner is the node that runs the partition's background tasks. It calls queue.process_due for each topic in the
+-- reply, to handle timed-out deliveries, ended delays and expired messages.
 local Clock = require("lib.clock")
 local Duty = require("lib.duty")
 local Memory = require("lib.memory")
@@ -19,6 +23,8 @@ end
 local due, now_ms = KEYS.due, Clock.now_ms()
 Memory.ignore_maxmemory(KEYS.due)
 Duty.take(duty, assignment, node)
+-- Besides the topics, `due` has one special member, whose score tells other scripts when the partition owner will check next.
+-- It is taken out while the topics are read.
 redis.call("ZREM", due, Due.next_check_member)
 local topics = redis.call("ZRANGEBYSCORE", due, "-inf", now_ms, "LIMIT", 0, 64)
 local next_at = redis.call("ZRANGE", due, 0, 0, "WITHSCORES")[2]

@@ -1,19 +1,22 @@
 --- queue.extend: extend the visibility timeout of a delivery.
--- Promises: the visibility timeout ends visibility_ms from now by Redis time, or later if more time was left, so a late
---   extension does not undo another one. The time is not added to what was left. The timeout ends at most 12 hours after the
---   delivery.
+-- Promises: the visibility timeout ends visibility_ms from now by Redis time. It is never shortened, so a late extension does
+--   not undo another one. It ends at most 12 hours after the delivery.
 -- KEYS: fence settings messages inflight outcome? shared?
 -- ARGV:
---   id: of the message
+--   id: id of the message
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
 --   visibility_ms: minimum remaining time from now, ms
---   progress?: replaces the progress of the message, opaque bytes; empty = it stays
+--   progress?: new progress report of the message, opaque bytes; empty = keep the old one
 -- Replies:
---   OK left_ms is_cancelling?: the message stays invisible for this long from now; is_cancelling = 1 if its cancellation was
+--   OK left_ms is_cancelling?: the message stays invisible for left_ms from now. is_cancelling = 1 if its cancellation was
 --     requested
 --   EXTENSION_TOO_LONG most_ms: refused: most_ms is the longest extension that is still possible
+--   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): refused: the visibility timeout has passed, or the delivery was nacked
 -- Complexity: O(log f) with f in flight
+
+-- Called by a consumer that is still working on a message. The reply also lets it find out that the job should stop. The
+-- arguments id, delivery and generation are the parts of the delivery's receipt (see queue/lib/delivery/receipt).
 local Clock = require("lib.clock")
 local Fence = require("lib.fence")
 local Idempotency = require("lib.idempotency")
@@ -40,16 +43,16 @@ local code, delivered, ends_at = Receipt.look_up(queue, id, ARGV.delivery, ARGV.
 if code ~= OK then
   return { code }
 end
--- Searching the settings costs less than unpacking them.
+-- Only a topic with jobs can have a cancellation request. Searching the packed settings costs less than unpacking them.
 local may_be_job = packed_settings and string.find(packed_settings, "has_jobs", 1, true)
 local is_cancelling
 if may_be_job then
   is_cancelling = JobRecord.read(queue.messages, id).is_cancelled and 1
 end
--- This check comes after the look-up of the first outcome: a retry must not report a delivery as extended if it has timed out
--- since.
+-- A retry gets the result of its first call only here, after the receipt was checked. Otherwise it could report a delivery as
+-- extended that has timed out since.
 if first_outcome then
-  local first_left_ms = first_outcome[2] -- layout 2 did not keep it
+  local first_left_ms = first_outcome[2] -- missing if scripts of data layout 2 stored the outcome
   return { OK, first_left_ms or math.floor(ends_at - now_ms), is_cancelling }
 end
 local wanted_at = now_ms + ARGV.visibility_ms

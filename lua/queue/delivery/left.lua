@@ -1,12 +1,13 @@
---- queue.left: say how much of its visibility timeout a delivery has left.
+--- queue.left: read the remaining visibility timeout of a delivery.
 -- Promises: changes nothing.
 -- KEYS: fence messages inflight
 -- ARGV:
---   id: of the message
+--   id: id of the message
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
 -- Replies:
 --   OK left_ms since_ms: remaining time of the visibility timeout, and time since the delivery
+--   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): refused: the visibility timeout has passed, or the delivery was nacked
 -- Complexity: O(1)
 -- Retry: read-only
 local Clock = require("lib.clock")

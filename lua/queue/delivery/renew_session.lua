@@ -1,12 +1,15 @@
---- queue.renew_session: renew a node's session, so that its waiting consumers keep their places.
+--- queue.renew_session: renew a node's session, so that its waiting consumers keep their positions.
 -- Promises: the consumers wait for as long as the session lasts.
 -- KEYS: fence sessions
 -- ARGV:
 --   session: session of the node, hexadecimal
 --   session_ms: how long the session lasts from now, ms
 -- Replies:
---   OK is_new: 1 when the session had expired, and its consumers may have lost their places
+--   OK is_new: 1 if the session had expired, so its consumers may have lost their positions
 -- Complexity: O(log s) with s sessions
+
+-- A session shows that a node is alive. All consumers that wait through the node share it, so one call renews them all, and the
+-- consumers of a dead node drop out of the wait queues (see queue/lib/delivery/waiting_consumers).
 local Clock = require("lib.clock")
 local Memory = require("lib.memory")
 

@@ -1,10 +1,10 @@
 --- queue.undeliver: requeue deliveries whose response was lost, or whose message the consumer has not started.
--- Promises: the messages are ready again at their former places, and these deliveries are not counted. Deliveries that were
---   sent again in reply to a retry of the request stay. A later retry counts as a new request. Cancelled and expired
---   messages end instead: up to 200 in this call, and the others time out, so that the owner ends them.
+-- Promises: the messages are ready again in their former order, and these deliveries do not count as attempts. Deliveries that
+--   a retry of the request has also received stay in flight. A retry after the requeue counts as a new request. Cancelled and
+--   expired messages end instead: this call ends up to 200, and the partition owner ends the rest.
 -- KEYS: fence outcome queue
 -- ARGV:
---   caller?: caller that did not receive the deliveries, hexadecimal; it counts once, however often this call is sent
+--   caller?: id of the caller that did not receive the deliveries, hexadecimal. Each caller's lost response counts once
 --   id+: id of a message
 --   delivery+: attempt and time of its delivery
 --   generation+: generation of its delivery
@@ -12,6 +12,12 @@
 --   OK undelivered: number of messages requeued
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight; examines 100 messages of each priority
 -- Retry: safe without a fingerprint, or with the same caller
+
+-- Called when a consumer disconnects before it gets its response, or returns messages that it has fetched but not started.
+-- Without this call, the messages would stay hidden until their visibility timeout, and would lose an attempt.
+--
+-- Several consumers can return messages in any order. To restore the queue's order, each message has a sort time: the time in
+-- microseconds at which it was first delivered. The table field `place` holds that time.
 local Memory = require("lib.memory")
 local Limits = require("limits")
 local ConsumeOutcome = require("queue.lib.delivery.consume_outcome")
@@ -35,7 +41,8 @@ local messages, now_ms = queue.messages, queue.now_ms
 local scan_max = 100
 Memory.ignore_maxmemory(queue.due)
 
--- With a request id, retries may have got the same deliveries. These are requeued only when all responses are lost.
+-- The fingerprint and the stored outcome are those of the consume request. Its retries may have received the same deliveries,
+-- so the messages are requeued only when every one of those responses is lost.
 if ARGV.fingerprint ~= "" then
   local outcome = ConsumeOutcome.read(KEYS.outcome, ARGV.fingerprint)
   -- An outcome with other deliveries belongs to a later retry of the request.
@@ -53,7 +60,7 @@ if ARGV.fingerprint ~= "" then
   ConsumeOutcome.remove_deliveries(KEYS.outcome, outcome)
 end
 
--- The id at this index, from 0, among the ready messages of a priority.
+-- Returns the id at position `at`, counted from 0, among the ready messages of one priority.
 local function ready_at(at, priority)
   if priority == 0 then
     return redis.call("LINDEX", queue.ready, at)
@@ -63,42 +70,42 @@ local function ready_at(at, priority)
   return redis.call("ZRANGEBYSCORE", queue.urgent, from, to, "LIMIT", at, 1)[1]
 end
 
--- The first ids of one priority that came back earlier and had left the head before `place`. The id of a removed message keeps
--- its position among its neighbours.
-local function returned_before(place, priority)
-  local first, is_removed = {}, Message.tombstone_reader(queue.removed)
+-- Returns the ids at the head of one priority that were requeued earlier and sort before `sort_time`. Ids of removed messages
+-- that are still in the list are included, so that they keep their positions.
+local function returned_before(sort_time, priority)
+  local earlier, is_removed = {}, Message.tombstone_reader(queue.removed)
   local function is_before(id)
     if priority == 0 and is_removed(id) then
       return true
     end
     local delivered = redis.call("HGET", messages, Record.delivery_field .. id)
-    return delivered and Record.first_taken_us(delivered) < place
+    return delivered and Record.first_taken_us(delivered) < sort_time
   end
   local id = ready_at(0, priority)
-  while id and #first < scan_max and is_before(id) do
-    first[#first + 1] = id
-    id = ready_at(#first, priority)
+  while id and #earlier < scan_max and is_before(id) do
+    earlier[#earlier + 1] = id
+    id = ready_at(#earlier, priority)
   end
-  return first
+  return earlier
 end
 
--- Puts messages of one priority back in the order of their places, among those that came back earlier. A message's place is
--- the time when it first left the head. The earlier ones are taken out, and both lists are merged onto the head, last one first.
+-- Requeues `returned`, which has messages of one priority in order of sort time. Messages that were requeued earlier may belong
+-- between them. So those are taken off the head, and both lists are merged back onto it, last message first.
 local function put_back_in_order(returned, priority)
-  local first = returned_before(returned[#returned].place, priority)
-  if #first > 0 and priority == 0 then
-    redis.call("LPOP", queue.ready, #first)
-  elseif #first > 0 then
-    redis.call("ZREM", queue.urgent, unpack(first, 1, math.min(#first, scan_max)))
+  local earlier = returned_before(returned[#returned].place, priority)
+  if #earlier > 0 and priority == 0 then
+    redis.call("LPOP", queue.ready, #earlier)
+  elseif #earlier > 0 then
+    redis.call("ZREM", queue.urgent, unpack(earlier, 1, math.min(#earlier, scan_max)))
   end
   local at = #returned
-  for other = #first, 1, -1 do
-    local delivered = redis.call("HGET", messages, Record.delivery_field .. first[other])
+  for other = #earlier, 1, -1 do
+    local delivered = redis.call("HGET", messages, Record.delivery_field .. earlier[other])
     while at > 0 and delivered and returned[at].place > Record.first_taken_us(delivered) do
       Message.make_ready(queue, returned[at].id, priority, true)
       at = at - 1
     end
-    Message.make_ready(queue, first[other], priority, true)
+    Message.make_ready(queue, earlier[other], priority, true)
   end
   for rest = at, 1, -1 do
     Message.make_ready(queue, returned[rest].id, priority, true)
@@ -129,11 +136,12 @@ for index = 0, count - 1 do
       ended = ended + 1
       Ending.end_message(queue, id, ends_as, key)
     elseif ends_as then
-      -- This call has ended enough messages. The delivery times out now, so the partition owner ends this one.
+      -- This call has reached its limit for ending messages. Let the delivery time out now, so the partition owner ends the
+      -- message.
       redis.call("ZADD", queue.inflight, now_ms, id)
       has_timed_out = true
     else
-      -- Messages that were taken together have the same place: the order in which they are named decides.
+      -- Messages that were delivered together have the same sort time. Their order in the arguments breaks the tie.
       delivered = Record.undone_delivery(delivered, index)
       redis.call("HSET", messages, Record.delivery_field .. id, delivered)
       local returned = by_priority[priority] or {}

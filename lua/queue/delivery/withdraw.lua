@@ -1,11 +1,13 @@
 --- queue.withdraw: remove a waiting consumer from the wait queue.
--- Promises: if a message was kept for the consumer, it is offered to the next one that waits.
+-- Promises: if a message was reserved for the consumer, it is offered to the next waiting consumer.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   consumer_id: session:number of the consumer
 -- Replies:
---   OK withdrawn: 1, or 0 when the consumer did not wait
+--   OK withdrawn: 1, or 0 if the consumer was not waiting
 -- Complexity: O(log t) with t waiting consumers; wakes at most 1000
+
+-- Called when a waiting queue.consume request is abandoned, as after a timeout or a disconnect.
 local Idempotency = require("lib.idempotency")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Queue = require("queue.lib.storage.queue")

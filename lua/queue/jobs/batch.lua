@@ -1,8 +1,8 @@
---- queue.batch: open a batch, publish members of it, and close it with the message that follows them.
--- Promises: the call is atomic. The message that follows is stored at once and waits. It becomes ready once,
---   when every member has ended. A message whose id is taken is not stored, and is not a member. An open batch expires
---   open_ms after its last call. Calls with a stem can be repeated: each position is handled once, and a closed batch stays
---   as it is. A member counts only in the batch with its stem.
+--- queue.batch: open a batch of jobs, publish its members, and close it with a final message.
+-- Promises: the call is atomic. The final message is stored at once, and becomes ready once, when every member has ended. A
+--   message whose id is taken is not stored, and is not a member. An open batch expires open_ms after its last call. Calls with
+--   a stem can be repeated: each position is handled once, and a closed batch does not change. A member counts only in the
+--   batch that has its stem.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   name: id of the batch
@@ -10,18 +10,25 @@
 --   open_ms: how long it stays open from now, ms
 --   batch: id, delay_ms and data of each message, packed
 --   options?: as in queue.publish
---   closes?: 1 = the last message is the one that follows, and has headers; empty = the batch stays open
+--   closes?: 1 = the last message is the final message, and has headers; empty = the batch stays open
 --   reserves?: as in queue.publish
 --   stem?: for a batch with a chosen id, a random text that distinguishes it from earlier batches of that id
---   digest?: with a stem, any text that the call which opens the batch leaves for queue.find_batch
---   offset=0: with a stem, the number of positions before the first message
+--   digest?: with a stem, an opaque text that the opening call stores for queue.find_batch
+--   offset=0: with a stem, the position of this call's first message in the batch, from 0
 -- Replies:
---   OK name:text total stored[]: id of the batch; its members so far; for each new member 1, 0 when its id is taken, or -1
---     when its position was handled before
+--   OK name:text total stored[]: the batch's id and its number of members so far. For each member in this call, stored is 1, or
+--     0 if its id is taken, or -1 if an earlier call has handled its position
 --   BATCH_UNKNOWN: there is no such batch, or it has another stem, or lacks positions before the offset
 --   BATCH_CLOSED: the batch is closed
---   FIELD_INVALID field:text: topic: it has subscriptions; then.id: the id of the message that follows is taken
+--   FIELD_INVALID field:text: field is topic if the topic has subscriptions, or then.id if the final message's id is taken
+--   TOPIC_FULL (from queue/lib/publishing/store): refused: the messages would exceed the queue's max_length
 -- Complexity: O(n log m) with n messages, at most 1001, and m messages of the topic
+
+-- A batch is a set of jobs, its members, with a final message (`then` in the API) that runs when all of them have ended. One
+-- call can open, fill and close a batch, or several calls can share that work.
+--
+-- If the user chooses the batch's id, the whole batch may be sent again, as when a step is retried. Such a batch has a stem,
+-- and counts the positions that it has handled, so that it can skip the members that it already has.
 local Idempotency = require("lib.idempotency")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Batches = require("queue.lib.jobs.batches")
@@ -40,7 +47,8 @@ local name, field = ARGV.name, Record.batch_field .. ARGV.name
 local has_stem = ARGV.stem ~= ""
 local found = Record.read_packed(queue.messages, field)
 local exists, is_closed = found.total ~= nil, found.then_id ~= nil
--- This comes before the outcome, because the caller has made the ids of its response from the stem.
+-- The stem is checked even for a retry. The node derives the message ids in its response from the stem that it sent, so the
+-- stored result of the first call would give wrong ids with another stem.
 if has_stem and exists and found.stem ~= ARGV.stem then
   return { BATCH_UNKNOWN }
 end
@@ -57,14 +65,14 @@ local members = closes and count - 1 or count
 if queue.config.subscriptions then
   return { FIELD_INVALID, "topic" }
 elseif found.parents then
-  return { BATCH_CLOSED } -- see queue/lib/steps/children
+  return { BATCH_CLOSED } -- the batch belongs to the children of a step (see queue/lib/steps/children)
 elseif not exists and ARGV.is_new ~= "1" then
   return { BATCH_UNKNOWN }
 elseif is_closed and not has_stem then
   return { BATCH_CLOSED }
 end
 
--- With a stem, earlier calls may have handled the first members, or all.
+-- Count the leading members of this call that earlier calls have already handled. That happens only with a stem.
 local repeated = 0
 if is_closed then
   repeated = members
@@ -83,7 +91,7 @@ if is_closed then
   return reply
 end
 
--- Check the other messages.
+-- Check that the final message's id is free, and that the topic has room for the remaining messages.
 local function id_of(number)
   return (MessageList.get(messages, repeated + number))
 end
@@ -99,7 +107,7 @@ if refusal then
   return refusal
 end
 
--- Make room. That may drop members, so the batch is read again.
+-- Make room. Dropping old messages may end members of this batch, so the batch is read again afterwards.
 queue.reserves = ARGV.reserves == "1"
 Queue.list(queue)
 Queue.mark_jobs(queue)
@@ -117,9 +125,9 @@ end
 local options = Options.decode(ARGV.options)
 for number = repeated + 1, members do
   local id, delay_ms, data = MessageList.get(messages, number)
-  local own = Options.named(options[number])
-  own.batch, own.stem = name, batch.stem
-  local is_stored = not present[id] and Store.message(queue, id, delay_ms, data, own, number) == 1
+  local own_options = Options.named(options[number])
+  own_options.batch, own_options.stem = name, batch.stem
+  local is_stored = not present[id] and Store.message(queue, id, delay_ms, data, own_options, number) == 1
   if is_stored then
     batch.total, batch.pending = batch.total + 1, batch.pending + 1
   end
@@ -133,10 +141,11 @@ end
 -- Close the batch, or keep it open.
 if closes then
   local then_id, _, data = MessageList.get(messages, count)
-  local place = Record.ordering_member(field, 0, then_id)
+  -- The final message waits in `ordering_queue`, with the batch's field as its ordering key, until no member is pending.
+  local waiting_member = Record.ordering_member(field, 0, then_id)
   Store.message(queue, then_id, "0", data, Options.named(options[count]), count, true)
-  redis.call("ZADD", queue.ordering_queue, 0, place)
-  redis.call("HSET", queue.messages, Record.place_field .. then_id, place)
+  redis.call("ZADD", queue.ordering_queue, 0, waiting_member)
+  redis.call("HSET", queue.messages, Record.place_field .. then_id, waiting_member)
   redis.call("ZREM", queue.expiring, field)
   batch.then_id = then_id
 else

@@ -1,13 +1,14 @@
 --- queue.cancel: end a message, whatever its state.
--- Promises: no delivery of a cancelled message begins. One that is in flight stays there, and keeps its slot of the ordering
---   key, until it is acknowledged, is nacked or times out. The nodes are notified of its consumer.
---   The unfinished children of a dead parent are cancelled soon after, also those that were redriven.
+-- Promises: a cancelled message is not delivered again. A message in flight stays in flight, and keeps its slot of the ordering
+--   key, until it is acknowledged, is nacked or times out. The nodes are notified, so that they can ask its consumer to stop.
+--   The unfinished children of a dead parent job are cancelled soon afterwards, including redriven ones.
 -- KEYS: fence outcome queue
 -- ARGV:
---   id: of the message
+--   id: id of the message
 -- Replies:
---   OK state:text child_topics?:text: cancelled; cancelling for a message in flight; else the state of a message that had ended
---     before. For a dead parent: the topics in which its dead children can still be redriven, between <nul>
+--   OK state:text child_topics?:text: state is cancelled, or cancelling for a message in flight, or the state in which the
+--     message had already ended. child_topics, separated by <nul>, are the topics in which a dead parent's dead children can
+--     still be redriven
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log m) with m messages of the topic
 local Idempotency = require("lib.idempotency")
@@ -35,7 +36,8 @@ if job.state then
   return { OK, job.state }
 end
 local reason = redis.call("HGET", messages, Record.reason_field .. id)
--- Another topic may have it already. A claim without a reason only holds a message back for its rate.
+-- A dead letter that is being moved (see queue.claim) cannot be cancelled, because the other topic may already have it. A claim
+-- with an empty reason is not a move: it only holds the message back for a rate limit.
 if Record.without_claim(reason) ~= "" and Message.is_being_moved(queue, reason) then
   return { OK, "dead" }
 end

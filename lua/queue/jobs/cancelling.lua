@@ -1,4 +1,4 @@
---- queue.cancelling: list the messages of a consumer whose cancellation was requested.
+--- queue.cancelling: list the messages that a consumer has in flight and has been asked to cancel.
 -- Promises: changes nothing. A message is listed until its delivery has ended.
 -- KEYS: fence settings expiring shared?
 -- ARGV:
@@ -15,5 +15,6 @@ local refusal = Queue.refuse_keys(redis.call("GET", KEYS.settings), true, KEYS.s
 if refusal then
   return refusal
 end
+-- queue.cancel adds such a message to `expiring`, with a score that is derived from the consumer's name.
 local score = Scores.cancelling_score(ARGV.consumer)
 return { OK, unpack(redis.call("ZRANGEBYSCORE", KEYS.expiring, score, score, "LIMIT", 0, Limits.consume_batch_max)) }

@@ -4,9 +4,9 @@
 -- ARGV:
 --   name: id of the batch
 -- Replies:
---   OK total pending failed then_id:text stem?:text digest?:text positions?: all members, those that have not ended, and those
---     that ended without an acknowledgement; id of the message that follows them, empty while the batch is open; for a batch
---     with a chosen id, the values of queue.batch and how many positions it has handled
+--   OK total pending failed then_id:text stem?:text digest?:text positions?: total counts all members, pending those that have
+--     not ended, and failed those that ended without an acknowledgement. then_id is the final message's id, empty while the
+--     batch is open. A batch with a chosen id also has a stem, a digest and the number of positions handled (see queue.batch)
 --   BATCH_UNKNOWN: there is no such batch
 -- Complexity: O(1)
 -- Retry: read-only

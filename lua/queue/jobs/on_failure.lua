@@ -1,18 +1,24 @@
 --- queue.on_failure: store a cleanup of a delivered job.
--- Promises: a stale receipt stores nothing. The first cleanup of a name stays. See queue/lib/jobs/cleanup for its release.
+-- Promises: a stale receipt stores nothing. A cleanup is never replaced by a later one with the same name.
 -- KEYS: fence queue
 -- ARGV:
---   id: of the job
+--   id: id of the job
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
---   name: of the cleanup
---   cleanup_id: the id that its message will have
---   key?: its ordering key if the job has none, empty = none
+--   name: name of the cleanup
+--   cleanup_id: the id that the cleanup's message will have
+--   key?: the cleanup's ordering key, used only if the job has none
 --   message: its priority, keep_ms, headers and payload, as in queue/lib/jobs/cleanup_entry
 -- Replies:
---   OK entry:bytes: the cleanup of this name as it is stored, which may be an earlier one
+--   OK entry:bytes: the stored journal entry with this name, which may come from an earlier call
+--   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): refused: the visibility timeout has passed, or the delivery was nacked
+--   JOURNAL_FULL (from queue/lib/steps/journal_pages): refused: the job's journal would exceed one of its limits
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
+
+-- A cleanup is a message that undoes a job's work, such as a refund for a charge. It is held in the job's journal, the stored
+-- record of its steps, and is released into the queue if the job fails (see queue/lib/jobs/cleanup). It is stored in Redis
+-- because a job can also fail while no worker is running it.
 local Memory = require("lib.memory")
 local Limits = require("limits")
 local Receipt = require("queue.lib.delivery.receipt")

@@ -2,7 +2,8 @@
 -- Promises: changes nothing.
 -- KEYS: fence messages inflight
 -- Replies:
---   OK deliveries[id:text consumer:text attempt since_ms:digits]: the 1000 whose visibility timeout ends next
+--   OK deliveries[id:text consumer:text attempt since_ms:digits]: up to 1000 deliveries, in the order in which they time out.
+--     since_ms is the time of the delivery
 -- Complexity: O(log f + n) with f in flight and n listed
 -- Retry: read-only
 local Clock = require("lib.clock")

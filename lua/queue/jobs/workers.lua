@@ -4,8 +4,9 @@
 -- ARGV:
 --   cursor=0: where to continue, 0 = from the beginning
 -- Replies:
---   OK cursor:digits now_ms workers[member:text started_ms seen_ms about:bytes]: cursor = 0 at the end; Redis time; member and
---     about as in queue.heartbeat, with the times of the first and the last call of it
+--   OK cursor:digits now_ms workers[member:text started_ms seen_ms about:bytes]: cursor is 0 at the end, and now_ms is Redis
+--     time. member and about are as in queue.heartbeat. started_ms and seen_ms are the times of the worker's first and last
+--     heartbeat
 -- Complexity: O(n) with n workers in the page, about 250
 -- Retry: read-only
 local Clock = require("lib.clock")

@@ -1,16 +1,16 @@
 --- queue.count: count the messages in each state for several topics.
 -- Promises: changes nothing. Timed-out deliveries and messages whose delay is over count as ready.
 -- KEYS: fence part+
---   part: of each topic or subscription 10 keys: messages, ready, delayed, inflight, urgent, ordering_queue, removed,
+--   part: 10 Redis keys for each topic or subscription: messages, ready, delayed, inflight, urgent, ordering_queue, removed,
 --     waiting_consumers, dead and settings
 -- ARGV:
 --   counts_finished=0: 1 = each topic has expiring as its 11th key, and its finished messages are counted
 --   counts_expired=0: 1 = each topic also has flow as its 12th key, which says how many messages have expired
 -- Replies:
 --   OK now_ms topics[ready delayed inflight oldest_age_ms dead waiting waiting_consumers longest_delivery_ms? is_full?
---     ready_after_ms? finished? expired?]: Redis time; then the values described in queue/lib/delivery/count. ready is -1 for a
---     topic that does not exist; is_full = 1 if a publish would be refused for its length. If the next messages are large, or many
---     are in flight, the reply covers only the first topics
+--     ready_after_ms? finished? expired?]: now_ms is Redis time, and the counts are described in queue/lib/delivery/count.
+--     ready is -1 if the topic does not exist. is_full = 1 if max_length would refuse a publish. The list ends early if the
+--     call has read large messages or many deliveries
 -- Complexity: O(n log m) with n topics, at most 10, and m messages delayed or in flight; reads at most 512 KiB
 -- Retry: read-only
 local Clock = require("lib.clock")
@@ -19,11 +19,11 @@ local Flow = require("queue.lib.storage.flow")
 
 local counts_finished = ARGV.counts_finished == "1"
 local counts_expired = ARGV.counts_expired == "1"
-local parts = 10 + (counts_finished and 1 or 0) + (counts_expired and 1 or 0)
+local keys_per_topic = 10 + (counts_finished and 1 or 0) + (counts_expired and 1 or 0)
 local now_ms, topics_max, bytes_max = Clock.now_ms(), 10, 262144
-local no_such_topic = -1 -- in place of the number of ready messages
+local no_such_topic = -1 -- the value of `ready` for a topic that does not exist
 local reply, bytes, deliveries, deliveries_max = { OK, now_ms }, 0, 0, 100
-for at = FIRST.part, math.min(#KEYS, topics_max * parts + 1), parts do
+for at = FIRST.part, math.min(#KEYS, topics_max * keys_per_topic + 1), keys_per_topic do
   local queue = { messages = KEYS[at], ready = KEYS[at + 1], delayed = KEYS[at + 2], inflight = KEYS[at + 3] }
   queue.urgent, queue.ordering_queue, queue.removed = KEYS[at + 4], KEYS[at + 5], KEYS[at + 6]
   queue.waiting_consumers, queue.dead = KEYS[at + 7], KEYS[at + 8]
@@ -32,7 +32,7 @@ for at = FIRST.part, math.min(#KEYS, topics_max * parts + 1), parts do
   bytes = bytes + read
   local settings = redis.call("GET", settings_key)
   local config = settings and cmsgpack.unpack(settings) or {}
-  -- An empty topic that was listed still has settings.
+  -- A topic that exists but is empty still has the Redis key `settings` (see Queue.list).
   if counts[Count.ready_at] == 0 and not settings and redis.call("EXISTS", queue.messages) == 0 then
     counts[Count.ready_at] = no_such_topic
   end

@@ -1,8 +1,8 @@
---- queue.reports: read reports of nodes about topics: message rates, or the summary of a partition.
+--- queue.reports: read the reports that nodes have stored with queue.save_report: message rates, or a partition's summary.
 -- Promises: changes nothing.
 -- KEYS: fence report+
 -- Replies:
---   OK reports:bytes[]: in the order of the keys; empty if there is no recent one
+--   OK reports:bytes[]: one report for each Redis key, in order. A missing or expired report is empty
 -- Complexity: O(n) with n topics
 -- Retry: read-only
 local Limits = require("limits")

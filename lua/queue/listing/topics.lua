@@ -4,9 +4,12 @@
 -- ARGV:
 --   cursor=0: where to continue, 0 = from the beginning
 -- Replies:
---   OK cursor:digits topics:bytes[]: cursor = 0 at the end; topic is the key of its ready messages
+--   OK cursor:digits topics:bytes[]: cursor is 0 at the end. Each topic is named by the Redis key of its ready list
 -- Complexity: O(n) with n topics in the page, about 250
 -- Retry: read-only
+
+-- The sorted set `due` has every queue of the partition, even if no work is due for it. It also has one special member that is
+-- not a queue (see queue.due_topics).
 local Due = require("queue.lib.storage.due")
 
 local cursor, found = unpack(redis.call("ZSCAN", KEYS.due, ARGV.cursor, "COUNT", 250))

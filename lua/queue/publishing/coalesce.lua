@@ -1,17 +1,23 @@
---- queue.coalesce: publish messages of which some may replace a message that was never delivered (see
---   queue/lib/publishing/coalescing).
--- Promises: the same as queue.publish. The first delivery of the message that a coalescing one is stored as begins after this
---   call. Only a message of the same group is replaced, and never a dead letter.
+--- queue.coalesce: publish messages, each of which may replace an undelivered message of its group.
+-- Promises: the same as queue.publish. A message is replaced only before its first delivery, and only by a message of the same
+--   group. A dead letter is never replaced.
 -- KEYS: fence outcome? queue
 -- ARGV:
 --   batch: id, delay_ms and data of each message, packed, as in queue.publish
---   options: as in queue.publish; a message that coalesces also has its group and max_delay_ms, 0 = it postpones nothing
+--   options: as in queue.publish. A coalescing message also has its group and max_delay_ms, where 0 = do not postpone
 --   reserves?: as in queue.publish
 --   lender?: as in queue.fan_out
 -- Replies:
---   OK messages[id:text stored]: for each message the id under which it is stored; stored = 2 when it has replaced the content
---     of that message, else as in queue.publish
+--   OK messages[id:text stored]: for each message, the id under which it is stored. stored is 2 if it replaced the content of
+--     an earlier message with that id, and otherwise as in queue.publish
+--   TOPIC_FULL (from queue/lib/publishing/store): refused: the messages would exceed the queue's max_length
 -- Complexity: O(n log m) with n messages, at most 1000, and m messages of the topic
+
+-- Called instead of queue.publish when a message has the option `coalesce`, so that a burst of similar jobs runs once. Messages
+-- with the same task and ordering key form a group (see queue/lib/publishing/coalescing).
+--
+-- With max_delay_ms, each replacement also restarts the message's delay, as in debouncing. The message is postponed to at most
+-- max_delay_ms after it was first published.
 local Idempotency = require("lib.idempotency")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Coalescing = require("queue.lib.publishing.coalescing")
@@ -37,24 +43,25 @@ queue.reserves = ARGV.reserves == "1"
 if ARGV.lender ~= "" then
   LentPlaces.allow_borrowing(queue, ARGV.lender)
 end
-local messages, lists = cmsgpack.unpack(ARGV.batch), cmsgpack.unpack(ARGV.options)
-local refusal, results = Coalescing.publish(queue, messages, lists)
+local messages, option_lists = cmsgpack.unpack(ARGV.batch), cmsgpack.unpack(ARGV.options)
+local refusal, results = Coalescing.publish(queue, messages, option_lists)
 if refusal then
   return refusal
 end
 
--- Delays a message that was never delivered until `due_at`, unless it is due later. Like any delayed message it then has no
--- position among the messages of its ordering key.
+-- Delays an undelivered message until `due_at`, unless it is already due later. The message gives up its position among the
+-- messages with its ordering key, and joins them again when the delay ends.
 local function postpone(id, key, due_at)
   if due_at <= math.max(queue.now_ms, tonumber(redis.call("ZSCORE", queue.delayed, id) or 0)) then
     return
   end
-  local place, is_held_back = unpack(redis.call("HMGET", queue.messages, Record.place_field .. id, Record.reason_field .. id))
-  if place then
-    redis.call("ZREM", queue.ordering_queue, place)
+  local member, is_held_back = unpack(redis.call("HMGET", queue.messages, Record.place_field .. id, Record.reason_field .. id))
+  if member then
+    redis.call("ZREM", queue.ordering_queue, member)
     redis.call("HDEL", queue.messages, Record.place_field .. id)
   elseif is_held_back or not redis.call("ZSCORE", queue.delayed, id) then
-    -- It holds a slot of its key. Passing that on reads the record of the next message.
+    -- The message is ready or held back by a rate limit, so it holds a slot of its ordering key. Passing the slot on reads the
+    -- next message's record. If this call has already read too many bytes, the message is not postponed.
     if not ReadBudget.has_room(queue) then
       return
     elseif is_held_back then
@@ -70,7 +77,7 @@ end
 
 local reply = { OK }
 for number, result in ipairs(results) do
-  local id, stored, list = result.id, result.stored, lists[number]
+  local id, stored, list = result.id, result.stored, option_lists[number]
   if stored == Coalescing.coalesced and list[Coalescing.max_delay_option] > 0 then
     local first_ms = Record.read_packed(queue.messages, Record.coalesce_field .. list[Coalescing.group_option]).first_ms
     local _, delay_ms = MessageList.get(messages, number)

@@ -6,16 +6,21 @@
 -- ARGV:
 --   id?: id of a message
 --   data?: its payload, opaque bytes
---   delay_ms=0: how long it stays invisible first, ms; if negative, until which time since 1970
---   batch?: id, delay_ms and data of each of several messages, packed, instead of the three above
---   options?: for each message nil or priority, ttl_ms, key and headers, packed; empty = no message has any
---   is_fresh?: 1 = the subscriptions were read after the publish began, so later ones need not get it and removed ones are left
---     out; empty = they must be the current ones
+--   delay_ms=0: delay before it can be delivered, ms. A negative value is the delivery time in ms since 1970, negated
+--   batch?: packed list with the id, delay_ms and data of several messages. It replaces the three arguments above
+--   options?: as in queue.publish
+--   is_fresh?: 1 = the caller read the subscriptions after the publish began, so newer and removed ones are skipped;
+--     empty = the caller must name exactly the current subscriptions
 --   reserves?: as in queue.publish
---   lender?: id of a job that waits for the publisher (see queue/lib/publishing/lent_places)
+--   lender?: id of a job that waits for the publisher, and lends it room in a full topic (see queue/lib/publishing/lent_places)
 -- Replies:
---   OK stored[]: for each message 1; 0 when it was stored for no subscription; -1 when it is a dead letter of a subscription
+--   OK stored[]: for each message, 1 if any queue stored it. Otherwise its id is a duplicate, and the value is as in
+--     queue.publish
+--   TOPIC_FULL (from queue/lib/publishing/store): refused: the messages would exceed the queue's max_length
 -- Complexity: O(n s log m) with n messages, s subscriptions, and m messages of one; n s is at most 16000, and 2000 if s > 16
+
+-- KEYS.part has the Redis keys of each receiving queue: the subscriptions that the node knows, or else the topic's own queue.
+-- If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one.
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local FanOut = require("queue.lib.publishing.fan_out")
@@ -45,6 +50,8 @@ if ARGV.lender ~= "" then
     LentPlaces.allow_borrowing(queue, ARGV.lender)
   end
 end
+-- Check that every queue has room. `excess` says how many old messages each queue must drop first, and `present` collects the
+-- ids that exist already.
 local refusal, excess = FanOut.admit_to_all(queues, config, count, function(number)
   return messages[MessageList.stride * (number - 1) + MessageList.id_at]
 end, present, true)
@@ -60,6 +67,7 @@ for at = 1, #messages, MessageList.stride do
   local id, delay_ms, data = messages[at], messages[at + 1], messages[at + 2]
   local number = #reply -- the reply has OK, and a value for each earlier message
   local stored = FanOut.store_for_all(queues, id, delay_ms, data, Options.named(options[number]), at, present)
+  -- For a duplicate, report the lowest value of any queue: finished (-2), dead (-1) or unfinished (0).
   for _, queue in ipairs(stored == 0 and queues or {}) do
     stored = math.min(stored, Message.present_as(queue.messages, queue.delayed, id))
   end

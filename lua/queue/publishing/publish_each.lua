@@ -1,6 +1,6 @@
 --- queue.publish_each: serve several requests that each publish one message to a topic.
--- Promises: the same as queue.publish for one request after the other. If one of them is a retry, would be refused or would drop
---   a message, none is served (see queue/lib/delivery/each_request).
+-- Promises: the effect is that of calling queue.publish for each request in order. If any request is a retry, would be refused
+--   or would drop a message, none is served (see queue/lib/delivery/each_request).
 -- KEYS: fence queue outcome+
 -- ARGV:
 --   reserves?: as in queue.publish
@@ -13,6 +13,9 @@
 -- Replies:
 --   OK served[]: for each request that was served, `stored` as in queue.publish
 -- Complexity: O(n log m) with n requests, at most 1000, and m messages that are delayed or have attributes
+
+-- A node calls this script when it has several such requests for one topic, because one call costs less than many. The node
+-- sends each request that was not served to queue.publish.
 local EachRequest = require("queue.lib.delivery.each_request")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Options = require("queue.lib.publishing.options")
@@ -45,7 +48,7 @@ else
   local _, excess = Store.admit(queue, count, function(number)
     return ARGV[FIRST.id + args_per_request * (number - 1)]
   end, {})
-  -- `excess` is nil after a refusal. The reply has no items yet, so the node sends each request separately.
+  -- `excess` is the number of old messages to drop, or nil after a refusal. Unless it is 0, no request is served.
   if excess ~= 0 or queue.config.subscriptions then
     return reply
   end

@@ -1,15 +1,24 @@
 --- queue.publish_scheduled: publish the messages of a due schedule, and set its next tick; called by the partition owner.
--- Promises: a tick is published once: only the next tick can be published, and the same step sets the one after it. Nothing is
---   published before its time, by Redis time.
+-- Promises: each tick is published once, because only the schedule's next tick is accepted, and the same call advances it.
+--   Nothing is published before it is due by Redis time.
 -- KEYS: fence duty topic_settings shared due sessions timetable schedules schedule_names part+
 -- ARGV:
---   tick?: packed: topic<nul>name, the specification, the next tick and the one after it as decimals (empty = there is none),
---     and the options of the messages (see queue.coalesce)
+--   tick?: packed list of topic<nul>name, the schedule's specification, the due tick, the following tick (empty = none) and the
+--     messages' options (see queue.coalesce). Ticks are decimal strings
 --   id+: id of a message
 --   data+: its payload, opaque bytes
 -- Replies:
---   OK fired: 1, or 0 when the tick is not the next one, or is not due
+--   OK fired: 1 if the tick was published; 0 if it is not due or not the next one, or the schedule has changed
+--   TOPIC_FULL (from queue/lib/publishing/store): refused: the messages would exceed the queue's max_length
+--   DUTY_STALE (from lib/duty): refused: the caller is no longer the partition owner
 -- Complexity: O(n s log m) with n messages, at most 100, s subscriptions, at most 16, and m messages of one
+
+-- A tick is a time at which a schedule publishes. The partition owner, the node that runs the partition's background tasks,
+-- finds due ticks with queue.due_schedules. It builds their messages, computes the following tick and calls this script. A
+-- schedule that has no following tick is deleted.
+--
+-- KEYS.part has the Redis keys of each receiving queue: the subscriptions that the node knows, or else the topic's own queue.
+-- If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one.
 local Clock = require("lib.clock")
 local Duty = require("lib.duty")
 local FanOut = require("queue.lib.publishing.fan_out")
@@ -23,10 +32,10 @@ if refusal then
 end
 local tick_index, schedules, schedule_names = KEYS.timetable, KEYS.schedules, KEYS.schedule_names
 local now_ms = Clock.now_ms()
-local member, spec, expected, next_at, options = unpack(cmsgpack.unpack(ARGV.tick))
+local member, spec, expected_tick, next_at, options = unpack(cmsgpack.unpack(ARGV.tick))
 local stored_tick = redis.call("ZSCORE", tick_index, member)
-local is_due = stored_tick and tonumber(stored_tick) == tonumber(expected) and tonumber(stored_tick) <= now_ms
--- The schedule was changed meanwhile, so it has other messages or other times.
+local is_due = stored_tick and tonumber(stored_tick) == tonumber(expected_tick) and tonumber(stored_tick) <= now_ms
+-- A different specification means that the schedule has changed since the caller read it, so the messages may be outdated.
 if not is_due or redis.call("HGET", schedules, member) ~= spec then
   return { OK, 0 }
 end

@@ -1,9 +1,9 @@
---- queue.retention: read for how long queues keep a message that nobody handles.
+--- queue.retention: read how long each of several queues keeps an unhandled message.
 -- Promises: changes nothing.
 -- KEYS: fence part+
---   part: the key `settings` of each topic or subscription
+--   part: the Redis key `settings` of each topic or subscription
 -- Replies:
---   OK now_ms retentions_ms[]: Redis time; then the retention_ms of each queue, 0 = it has none
+--   OK now_ms retentions_ms[]: Redis time, and the setting retention_ms of each queue, 0 = not set
 -- Complexity: O(s) with s queues, at most 500
 -- Retry: read-only
 local Clock = require("lib.clock")

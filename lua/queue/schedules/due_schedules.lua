@@ -1,13 +1,19 @@
---- queue.due_schedules: list the due schedules of a partition, and say when the next is due; called by its owner.
--- Promises: changes nothing except the recorded time of the owner's next check. The owner is woken if a schedule becomes due
---   before that time.
+--- queue.due_schedules: list a partition's due schedules, and say when the next is due; called by the partition owner.
+-- Promises: changes nothing except the recorded time of the partition owner's next check. That node is woken if a schedule
+--   becomes due before then.
 -- KEYS: fence duty timetable schedules
 -- ARGV:
 --   passed_over: number of due schedules to skip, starting with those that have been due longest
 -- Replies:
---   OK left_ms now_ms:digits schedules[member:bytes tick:digits spec:bytes]: time until the next schedule is due, -1 = there is
---     none; Redis time; for each of at most 16 due schedules topic<nul>name, the time of the tick, and its specification
+--   OK left_ms now_ms:digits schedules[member:bytes tick:digits spec:bytes]: left_ms is the time until the next schedule is
+--     due, -1 = never. now_ms is Redis time. Each of at most 16 due schedules has its topic<nul>name, its due time and its
+--     specification
+--   DUTY_STALE (from lib/duty): refused: the caller is no longer the partition owner
 -- Complexity: O(log s) with s schedules of the partition
+
+-- The partition owner is the node that runs the partition's background tasks. It calls queue.publish_scheduled for the
+-- schedules in the reply. The sorted set `timetable` scores each schedule by its next tick, the time at which it next
+-- publishes. A paused schedule has the score +inf.
 local Clock = require("lib.clock")
 local Duty = require("lib.duty")
 local Due = require("queue.lib.storage.due")
@@ -19,6 +25,8 @@ if refusal then
 end
 local tick_index, now_ms = KEYS.timetable, Clock.now_ms()
 Duty.take(duty, assignment, node)
+-- The index has one special member, whose score tells other scripts when the partition owner will check next. It is taken out
+-- while the schedules are read.
 redis.call("ZREM", tick_index, Due.next_check_member)
 local first = redis.call("ZRANGE", tick_index, 0, 0, "WITHSCORES")[2]
 if not first then

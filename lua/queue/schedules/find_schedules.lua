@@ -7,6 +7,9 @@
 --   OK schedules[member:bytes next_at:digits spec:bytes]: as in queue.next_schedules, in the order of the arguments
 -- Complexity: O(n) with n members, at most 100
 -- Retry: read-only
+
+-- The sorted set `timetable` scores each schedule by its next tick, the time at which it next publishes. A paused schedule has
+-- the score +inf.
 local Limits = require("limits")
 
 local reply = { OK }

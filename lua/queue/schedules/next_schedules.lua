@@ -3,16 +3,20 @@
 -- KEYS: fence timetable schedules
 -- ARGV:
 --   limit: maximum number of schedules, at most 100
---   times_only=0: 1 = each spec is empty; queue.find_schedules reads them
+--   times_only=0: 1 = leave each spec empty. queue.find_schedules can read them later
 -- Replies:
---   OK schedules[member:bytes next_at:digits spec:bytes]: member is topic<nul>name; next_at in ms since 1970, empty for a
---     paused schedule; paused ones come last; spec is the specification of the schedule
+--   OK schedules[member:bytes next_at:digits spec:bytes]: member is topic<nul>name, and spec is the schedule's specification.
+--     next_at is in ms since 1970. Paused schedules come last, and their next_at is empty
 -- Complexity: O(log s + n) with s schedules of the partition and n in the reply
 -- Retry: read-only
+
+-- The sorted set `timetable` scores each schedule by its next tick, the time at which it next publishes. A paused schedule has
+-- the score +inf.
 local Limits = require("limits")
 local Due = require("queue.lib.storage.due")
 
 local limit, count, reply = math.min(ARGV.limit, Limits.schedules_max), 0, { OK }
+-- Read one more than `limit`, because one member may be Due.next_check_member, which is not a schedule.
 local planned = redis.call("ZRANGE", KEYS.timetable, 0, limit, "WITHSCORES")
 for at = 1, #planned, 2 do
   local member, next_at = planned[at], planned[at + 1]

@@ -1,5 +1,5 @@
 --- queue.run_schedule: publish the message of a schedule now.
--- Promises: the schedule and its next tick stay as they are.
+-- Promises: the schedule does not change, and still publishes at its next regular time.
 -- KEYS: fence outcome? topic_settings shared due sessions part+
 -- ARGV:
 --   id: id of the message
@@ -8,7 +8,14 @@
 -- Replies:
 --   OK id:text: the message is stored under this id
 --   SCHEDULE_UNKNOWN: there is no such schedule
+--   TOPIC_FULL (from queue/lib/publishing/store): refused: the messages would exceed the queue's max_length
 -- Complexity: O(s log m) with s subscriptions, at most 500, and m messages of one
+
+-- Called when a user triggers a schedule by hand. The node reads the schedule and builds the message. It calls this script even
+-- if the schedule is gone, because a retry must still get the result of its first call.
+--
+-- KEYS.part has the Redis keys of each receiving queue: the subscriptions that the node knows, or else the topic's own queue.
+-- If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one.
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local FanOut = require("queue.lib.publishing.fan_out")

@@ -4,7 +4,7 @@
 -- KEYS: fence timetable schedules schedule_names outcome?
 -- ARGV:
 --   member: topic<nul>name
---   times: everything that its ticks depend on, in one line
+--   times: everything that determines when it publishes, as one line of text
 --   spec: the rest of the specification, opaque
 --   next_at?: next tick that the caller computed, ms since 1970; empty = the schedule is paused
 --   limit: maximum number of schedules of a topic
@@ -12,6 +12,9 @@
 --   OK next_at:digits: next tick, ms since 1970, empty for a paused schedule
 --   SCHEDULES_FULL: the topic has the maximum number of schedules already
 -- Complexity: O(log s) with s schedules of the partition
+
+-- A tick is a time at which a schedule publishes. Nodes compute the ticks. This script only compares `times` with the stored
+-- text to see whether the timing has changed. A paused schedule's next tick is stored as +inf.
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local Due = require("queue.lib.storage.due")
@@ -23,8 +26,8 @@ if early_reply then
 end
 local tick_index, schedules, schedule_names = KEYS.timetable, KEYS.schedules, KEYS.schedule_names
 local member, times, next_at = ARGV.member, ARGV.times, ARGV.next_at
-local before = redis.call("HGET", schedules, member)
-if not before then
+local old_definition = redis.call("HGET", schedules, member)
+if not old_definition then
   local from, to = Schedule.range_of(Schedule.topic_of(member), "")
   local count = redis.call("ZLEXCOUNT", schedule_names, from, to)
   if count >= tonumber(ARGV.limit) then
@@ -32,8 +35,9 @@ if not before then
   end
 end
 local stored_tick = redis.call("ZSCORE", tick_index, member)
-if next_at ~= "" and before and stored_tick and stored_tick ~= "inf" and Schedule.times_of(before) == times then
-  -- The next tick comes after another one that is still to come only if the clock was set back.
+if next_at ~= "" and old_definition and stored_tick and stored_tick ~= "inf" and Schedule.times_of(old_definition) == times then
+  -- The timing is unchanged, so the stored tick normally stays. But if the caller has computed a future tick before the stored
+  -- one, the clock was set back, and the caller's tick applies.
   local was_set_back = tonumber(stored_tick) > tonumber(next_at) and tonumber(next_at) > Clock.now_ms()
   next_at = was_set_back and next_at or string.format("%.0f", stored_tick)
 end

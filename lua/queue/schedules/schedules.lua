@@ -6,15 +6,16 @@
 --   after?: the last name of the previous page, empty = from the first
 --   limit: maximum number of schedules, at most 100
 -- Replies:
---   OK now_ms:digits schedules[name:text next_at:digits spec:bytes]: Redis time; next_at in ms since 1970, empty for a paused
---     schedule; spec is what its times depend on, a line break, and the rest
+--   OK now_ms:digits schedules[name:text next_at:digits spec:bytes]: now_ms is Redis time. next_at is in ms since 1970, or
+--     empty for a paused schedule. spec has the arguments `times` and `spec` of queue.schedule, separated by a line break
 -- Complexity: O(log s + n) with s schedules of the partition and n in the page
 -- Retry: read-only
 local Clock = require("lib.clock")
 local Limits = require("limits")
 local Schedule = require("queue.lib.storage.schedule")
 
--- A schedule's definition is in the hash `schedules`. The key `timetable` is only an index, by the time of the next tick.
+-- A schedule's definition is in the hash `schedules`. The sorted set `timetable` scores each schedule by its next tick, the
+-- time at which it next publishes. A paused schedule has the score +inf.
 local tick_index = KEYS.timetable
 local topic, after, limit = ARGV.topic, ARGV.after, math.min(ARGV.limit, Limits.schedules_max)
 local from, to = Schedule.range_of(topic, after)

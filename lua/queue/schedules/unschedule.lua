@@ -1,5 +1,5 @@
 --- queue.unschedule: remove a schedule.
--- Promises: it publishes nothing from now on. Messages that it has published stay.
+-- Promises: the schedule publishes nothing from now on. Messages that it has already published stay.
 -- KEYS: fence timetable schedules schedule_names outcome?
 -- ARGV:
 --   member: topic<nul>name

@@ -1,20 +1,26 @@
 --- queue.fail_step: store a failed attempt of a step of a delivered job.
--- Promises: a stale receipt stores nothing. All attempts of a step share one entry, and each counts once. A result or a final
---   failure stays.
+-- Promises: a stale receipt stores nothing. All attempts of a step share one journal entry, and each attempt counts once. A
+--   result or a final failure is never replaced.
 -- KEYS: fence queue
 -- ARGV:
---   id: of the message
+--   id: id of the message
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
---   name: of the step
---   value: of its entry, with the number of the attempt (see queue/lib/steps/journal_entry)
+--   name: name of the step
+--   value: value of the journal entry, which begins with the number of the attempt
 --   retry_in_ms?: time until the next attempt, empty = the failure is final
 --   nested?: 1 = the step runs inside another step
 --   run_ms?: how long the attempt ran, which is stored with a final failure; 0 or empty = unknown
 -- Replies:
---   OK entry:bytes: the step as it is stored, which may be an earlier one
+--   OK entry:bytes: the step's stored entry, which may come from an earlier call
+--   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): refused: the visibility timeout has passed, or the delivery was nacked
+--   JOURNAL_FULL (from queue/lib/steps/journal_pages): refused: the job's journal would exceed one of its limits
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
+
+-- Called when a step that has its own retry policy fails. Storing the failure lets a later run of the job continue with the
+-- next attempt, or raise the same final error. A job's journal is the stored record of its steps, signals and errors
+-- (see queue/lib/steps/journal_entry).
 local Memory = require("lib.memory")
 local Receipt = require("queue.lib.delivery.receipt")
 local JournalEntry = require("queue.lib.steps.journal_entry")
@@ -31,6 +37,7 @@ if code ~= OK then
   return { code }
 end
 local journal, is_final = JournalPages.open(queue, ARGV.id), ARGV.retry_in_ms == ""
+-- The entry's until_ms is the time of the next attempt. A final failure has none, so the field holds its run time.
 local until_ms = is_final and (tonumber(ARGV.run_ms) or 0) or queue.now_ms + ARGV.retry_in_ms
 local state = is_final and "gave_up" or "retrying"
 local entry = JournalEntry.build_step(ARGV.name, state, queue.now_ms, until_ms, ARGV.value, ARGV.nested == "1")
@@ -39,7 +46,8 @@ if stored then
   if JournalEntry.state_of(stored) ~= "retrying" then
     return { OK, stored }
   end
-  -- A failure must be of a later attempt than the stored one. A final failure may also be of the same attempt.
+  -- Ignore a repeated or late report. An entry's head is its attempt number, which must be higher than the stored one. A final
+  -- failure may also have the same number.
   local attempts_since = JournalEntry.head_of(entry) - JournalEntry.head_of(stored)
   if attempts_since < (is_final and 0 or 1) then
     return { OK, stored }

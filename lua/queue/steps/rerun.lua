@@ -1,20 +1,26 @@
 --- queue.rerun: remove a step and all later ones from the journal of a job, and let the job run again.
--- Promises: a skipped job is unchanged. Any other has all its attempts again. One that had ended loses its expiry, and goes to the
---   end of its ordering key; any other keeps its expiry, and its slot if it holds one. The children of removed steps are
---   cancelled and marked as undone by a wind-down. The journal records the rerun as an error of attempt 0.
+-- Promises: a skipped job does not change. A job that is rerun gets all its attempts again. If it had ended, it loses its
+--   expiry and queues behind the other messages with its ordering key. Otherwise it keeps its expiry and any slot that it
+--   holds. The children of removed steps are cancelled and marked as undone. The journal records the rerun as an error of
+--   attempt 0.
 -- KEYS: fence outcome queue
 -- ARGV:
---   id: of the job
---   name: of the step
---   stored_before_ms?: only if the step is older than this time, empty = any
---   signals?: keep or drop by base name, as a MessagePack map. The job is skipped if it has another signal that no kept wait has
---     received
+--   id: id of the job
+--   name: name of the step
+--   stored_before_ms?: skip the job unless the step was stored before this time; empty = no such condition
+--   signals?: packed map from a signal's name, without its number, to keep or drop. Each signal that no remaining wait has
+--     received needs such a choice, or the job is skipped
 --   dry_run?: 1 = nothing is changed
 -- Replies:
---   OK reason:text step_count? steps?:array signals?:array groups?:bytes: why the job is skipped (see
---     simpul_server/queue/steps/rerun.py), or empty; how many steps the rerun removes, and the first 100 names; the signals that
---     need a choice; the children of the removed steps, packed as in queue/lib/jobs/wind_down
+--   OK reason:text step_count? steps?:array signals?:array groups?:bytes: reason says why the job was skipped
+--     (see simpul_server/queue/steps/rerun.py), or is empty. step_count counts the removed steps, and steps has the first 100
+--     names. signals lists those that need a choice. groups has the removed steps' children, packed as in
+--     queue/lib/jobs/wind_down
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m messages of the topic
+
+-- Called when an operator reruns a job from one of its steps, as after a bug that made the step store a wrong result. A job's
+-- journal is the stored record of its steps, signals and errors (see queue/lib/steps/journal_entry). The next run reuses the
+-- results that are still in the journal, and executes the removed steps again.
 local Idempotency = require("lib.idempotency")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local CleanupEntry = require("queue.lib.jobs.cleanup_entry")
@@ -39,6 +45,7 @@ if early_reply then
 end
 local is_dry_run = ARGV.dry_run == "1"
 
+-- Returns the reply, and stores it for a retry of the request unless this is a dry run.
 local function respond(reply)
   if is_dry_run then
     return reply
@@ -61,6 +68,7 @@ local is_dead = redis.call("ZSCORE", queue.dead, id) ~= false
 local is_finished = job.state ~= nil
 local has_ended = is_dead or is_finished
 
+-- Returns whether the job has ever stored a cleanup, a message that undoes its work if it fails (see queue.on_failure).
 local function has_or_had_cleanups()
   return job.has_cleanups
     or job.had_cleanups
@@ -91,7 +99,8 @@ local function why_job_is_skipped()
   end
 end
 
--- Decide whether it runs again, and what is removed.
+-- Decide whether the job runs again. The cut has the steps and signals that the rerun affects
+-- (see queue/lib/steps/journal_cut).
 local skip_reason = why_job_is_skipped()
 if skip_reason then
   return respond({ OK, skip_reason })
@@ -116,7 +125,8 @@ if is_dry_run then
   return reply
 end
 
--- A check finds that the step of the children is gone, and cancels them.
+-- Schedules a check for each removed step that was still waiting for children. In that check, the partition owner finds that
+-- the step is gone, and cancels the children.
 local function cancel_removed_children()
   local checks = {}
   for _, step in ipairs(cut.steps) do
@@ -152,12 +162,14 @@ local function requeue_ended_job()
   WaitingConsumers.wake(queue)
 end
 
--- The record of the delivery stays, because it says whether the job holds a slot of its ordering key.
+-- Resets the attempts of a job that has not ended, and ends its delay. Its delivery record is kept, because that says whether
+-- the job holds a slot of its ordering key.
 local function wake_unfinished_job()
   if delivered then
     redis.call("HSET", messages, Record.delivery_field .. id, Record.with_attempt(delivered, 0))
   end
-  -- A delayed message with a reason is held back by a rate, and returns by itself.
+  -- A delayed job that has a reason field is held back by a rate limit. It is left alone, and becomes ready when the rate
+  -- allows.
   if not reason and redis.call("ZADD", queue.delayed, "XX", "CH", queue.now_ms, id) == 1 then
     Due.wake_owner_by(queue, queue.now_ms)
   end

@@ -1,18 +1,24 @@
 --- queue.signal: store a signal for a job, and wake the job if it waits for it.
--- Promises: the first signal of a name stays for as long as the job exists, whether it comes before or during the wait. A signal
---   that comes after the timeout does not change the outcome of the wait. Of concurrent sleeps and waits, at most the first
---   that is ready ends, because its outcome may make the job cancel the others. queue.suspend finds the signal later.
+-- Promises: the first signal with a name is kept as long as the job exists, whether it arrives before or during the wait. A
+--   signal that arrives after the timeout does not change the wait's outcome. If the job has concurrent sleeps and waits, only
+--   the first that is ready can end, because its outcome may make the job cancel the others. queue.suspend finds the signal
+--   later.
 -- KEYS: fence outcome queue
 -- ARGV:
---   id: of the message
---   name: of the signal
---   data: JSON
+--   id: id of the message
+--   name: name of the signal
+--   data: the signal's payload, JSON
 --   numbered?: 1 = the signal gets the first free name of `name #1`, `name #2` and so on
 -- Replies:
---   OK outcome:text: stored; or nothing was stored: duplicate, late (the wait has timed out) or ended (the job is finished, or is
---     being moved to another topic)
+--   OK outcome:text: stored, or the reason why nothing was stored: duplicate, late (the wait has timed out) or ended (the job
+--     is finished, or is being moved to another topic)
 --   MESSAGE_UNKNOWN: there is no such message
+--   JOURNAL_FULL (from queue/lib/steps/journal_pages): refused: the job's journal would exceed one of its limits
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
+
+-- A signal is a named value that another program sends to a durable job, such as an approval. It is added to the job's journal,
+-- the stored record of its steps. A job that waits for a signal is a delayed message (see queue.suspend), so waking it means
+-- making it due now.
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
 local Limits = require("limits")
@@ -32,7 +38,7 @@ if early_reply then
 end
 local id, messages, now_ms = ARGV.id, queue.messages, queue.now_ms
 
--- Check the job.
+-- Check that the job can still receive a signal. A dead letter can, because it may be redriven.
 if redis.call("HEXISTS", messages, id) == 0 then
   return { MESSAGE_UNKNOWN }
 end
@@ -66,7 +72,7 @@ if has_timed_out and not is_awaited then
   return { OK, "late" }
 end
 
--- Change the journal in memory: add the signal, and end what waits for it.
+-- Change the journal in memory: add the signal, and end the waits for it.
 local signal = JournalEntry.build(JournalEntry.signal_section, name, "sent", now_ms, 0, ARGV.data)
 local refusal = JournalPages.add_entries(journal, JournalEntry.signal_section, { signal })
 if refusal then
@@ -80,7 +86,8 @@ if is_awaited then
   end
 end
 
--- Write the journal, and wake the job. A delayed job with a reason is held back by a rate, and returns by itself.
+-- Write the journal, and wake the job. A delayed job that has a reason field is held back by a rate limit. It is left alone,
+-- and becomes ready when the rate allows.
 Memory.ignore_maxmemory(messages)
 JournalPages.save(journal)
 if is_awaited and not reason then

@@ -1,20 +1,26 @@
 --- queue.step: store the results of steps of a delivered job.
--- Promises: a stale receipt stores nothing. The first result of a name stays for as long as the job exists. The steps are
---   stored in their order, all or none. A result concludes a step that waits for its next attempt.
+-- Promises: a stale receipt stores nothing. The first result of a step is kept as long as the job exists. Either all steps are
+--   stored, in the order given, or none. A result also concludes a step that was waiting for a retry.
 -- KEYS: fence queue
 -- ARGV:
---   id: of the message
+--   id: id of the message
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
---   name: of the step
---   result: JSON
+--   name: name of the step
+--   result: the step's result, JSON
 --   following?: further steps, as a MessagePack array of name, result, name, result and so on
 --   nested?: 1 = each step runs inside another step
 --   run_ms?: how long each step ran, in their order and separated by spaces; 0 or empty = unknown
 -- Replies:
---   OK entry:bytes: the step of each name as it is stored (see queue/lib/steps/journal_entry), which may be an earlier one
+--   OK entry:bytes: the stored entries of these steps, concatenated. An entry may come from an earlier call
+--   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): refused: the visibility timeout has passed, or the delivery was nacked
+--   JOURNAL_FULL (from queue/lib/steps/journal_pages): refused: the job's journal would exceed one of its limits
 -- Complexity: O(b) with b bytes in the results. A repeat reads the journal, about 1 MiB at most
 -- Retry: always safe
+
+-- Called when a worker has run one or more steps of a durable job. A job's journal is the stored record of its steps, signals
+-- and errors (see queue/lib/steps/journal_entry). A later run of the job takes these results from the journal instead of
+-- running the steps again. The receipt check keeps a worker that has been replaced from storing results.
 local Memory = require("lib.memory")
 local Receipt = require("queue.lib.delivery.receipt")
 local JournalEntry = require("queue.lib.steps.journal_entry")
@@ -31,7 +37,8 @@ if code ~= OK then
 end
 local journal = JournalPages.open(queue, ARGV.id)
 local steps = ARGV.following ~= "" and cmsgpack.unpack(ARGV.following) or {}
--- The first step goes before the others, which begin at 1. Shifting those would cost more.
+-- Put the first step's name and result at the indexes -1 and 0, before the following steps. That costs less than shifting the
+-- list.
 steps[-1], steps[0] = ARGV.name, ARGV.result
 local entries, new_entries, is_listed = {}, {}, {}
 local next_run_ms = string.gmatch(ARGV.run_ms, "%d+")
@@ -39,6 +46,7 @@ for at = -1, #steps, 2 do
   local name, result, run_ms = steps[at], steps[at + 1], next_run_ms() or 0
   if not is_listed[name] then
     local stored = JournalPages.find_step(journal, name)
+    -- The new entry is nil if the stored step must stay as it is.
     local entry = JournalPages.result_entry(journal, stored, name, result, run_ms, ARGV.nested == "1")
     new_entries[#new_entries + 1] = entry
     entries[#entries + 1], is_listed[name] = entry or stored, true

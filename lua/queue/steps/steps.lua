@@ -1,15 +1,21 @@
 --- queue.steps: read the journal of a delivered job, and begin an empty one if it has none.
--- Promises: only the latest delivery reads it. From now on the errors of the job's attempts are added to it.
+-- Promises: only the job's current delivery can read the journal. From now on, the errors of the job's attempts are added to
+--   it.
 -- KEYS: fence queue
 -- ARGV:
---   id: of the message
+--   id: id of the message
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
 -- Replies:
---   OK journal:bytes now_ms? in_saga? has_stream? frees_slots?: see queue/lib/steps/journal_entry; Redis time; 1 if its parent
---     was in a saga; 1 if it has emitted; 1 if key_hold is while_running
+--   OK journal:bytes now_ms? in_saga? has_stream? frees_slots?: the journal's text, and Redis time. in_saga = 1 if an ancestor
+--     of the job had cleanups (see queue.on_failure). has_stream = 1 if the job has emitted output. frees_slots = 1 if key_hold
+--     is while_running
+--   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): refused: the visibility timeout has passed, or the delivery was nacked
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
+
+-- A job's journal is the stored record of its steps, signals and errors (see queue/lib/steps/journal_entry). A worker reads it
+-- during a run, so that it can skip the steps that earlier runs have completed.
 local Memory = require("lib.memory")
 local Receipt = require("queue.lib.delivery.receipt")
 local Children = require("queue.lib.steps.children")

@@ -3,11 +3,15 @@
 -- KEYS: fence messages job_stream+
 --   job_stream: the streams, and then the eviction index, which nodes of 0.14.0 leave out
 -- ARGV:
---   id+: of the job of each stream
+--   id+: id of each stream's job
 -- Replies:
---   OK: they are deleted
+--   OK: the streams are deleted
 -- Complexity: O(n log m) with n streams, at most 1000, of m members of the index
 -- Retry: always safe
+
+-- A job's output stream is a Redis key of its own (see queue.emit). A script may use only the Redis keys that it was sent, so
+-- the scripts that remove jobs reply with their ids, and the node then calls this script. The eviction index lists what may be
+-- deleted when memory is short (see cache/lib/evictable).
 local Evictable = require("cache.lib.evictable")
 local Limits = require("limits")
 local JobRecord = require("queue.lib.storage.job_record")

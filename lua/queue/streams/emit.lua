@@ -1,20 +1,27 @@
---- queue.emit: append a batch to the stream of a delivered job.
--- Promises: a stale receipt stores nothing, nor does a number that is not above the delivery's last. A skipped number is stored as
---   a gap, and so is the expiry or eviction of the stream. The stream keeps about its newest 1 MiB, and expires by itself.
+--- queue.emit: append a batch of output to the stream of a delivered job.
+-- Promises: nothing is stored for a stale receipt, or for a batch number that is not above the delivery's last one. A gap is
+--   recorded if a number was skipped, or if the stream has expired or was evicted. The stream keeps about its newest 1 MiB, and
+--   expires by itself.
 -- KEYS: fence settings messages inflight job_stream+
 --   job_stream: the stream, and then the eviction index, which nodes of 0.14.0 leave out
 -- ARGV:
---   id: of the message
+--   id: id of the message
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
---   number: of this batch in its delivery, from 1; 0 = store only a gap
+--   number: sequence number of the batch within its delivery, from 1; 0 = store only a gap
 --   batch?: opaque bytes
 --   has_more?: 1 = the delivery has not sent its last batch
 -- Replies:
---   OK is_kept may_be_restarted: is_kept = 0 if nothing was stored, because the job is not kept after its end; may_be_restarted = 1
---     if this first batch of a delivery follows others, and the job has no journal
+--   OK is_kept may_be_restarted: is_kept = 0 if nothing was stored, because the job is not kept after it ends.
+--     may_be_restarted = 1 if this is a delivery's first batch, the stream has earlier entries, and the job has no journal of
+--     steps
+--   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): refused: the visibility timeout has passed, or the delivery was nacked
 -- Complexity: O(b) with b bytes in the batch and in the trimmed ones
 -- Retry: always safe
+
+-- Called when a running job emits output, which clients follow with queue.read_stream. Output can be lost without failing the
+-- job. A gap is a mark in the stream that tells readers that items may be missing there (see queue/lib/storage/job_stream). The
+-- eviction index lists what may be deleted when memory is short (see cache/lib/evictable).
 local Evictable = require("cache.lib.evictable")
 local Clock = require("lib.clock")
 local Memory = require("lib.memory")
@@ -23,7 +30,7 @@ local JobRecord = require("queue.lib.storage.job_record")
 local JobStream = require("queue.lib.storage.job_stream")
 local Record = require("queue.lib.storage.record")
 
-local only_a_gap = 0 -- in place of the number of a batch
+local only_a_gap = 0 -- the value of `number` that asks for a gap without a batch
 local id, stream, number = ARGV.id, KEYS[FIRST.job_stream], tonumber(ARGV.number)
 local queue = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = Clock.now_ms() }
 local code = Receipt.look_up(queue, id, ARGV.delivery, ARGV.generation, Receipt.generation_of(ARGV.fence))
@@ -57,10 +64,10 @@ local entry = {
   batch = ARGV.batch,
 }
 
--- Store it, and wake the readers.
+-- Store the entry, and wake the readers.
 Memory.ignore_maxmemory(queue.messages)
 if not job.has_stream then
-  redis.call("UNLINK", stream) -- that of an earlier job with this id
+  redis.call("UNLINK", stream) -- an earlier job with the same id may have left a stream
   JobRecord.mark_has_stream(queue.messages, id, job)
 end
 local size_bytes = JobStream.append(stream, last, entry, queue.now_ms)

@@ -1,13 +1,15 @@
---- queue.read_stream: read entries of the stream of a job.
--- Promises: changes nothing. The entries and the state are of one moment, so a reader that sees the end has missed nothing.
+--- queue.read_stream: read a page of the output that a job has stored with queue.emit.
+-- Promises: changes nothing. The entries and the job's state are read atomically, so a reader that sees the end has missed
+--   nothing.
 -- KEYS: fence settings messages dead job_stream+
 -- ARGV:
---   id: of the message
---   first?: id of the first entry to return. If there is no such entry, the oldest is the first
---   bytes_max?: about how many bytes to return; empty = any
+--   id: id of the message
+--   first?: id of the first entry to return. If there is no such entry, the page begins with the oldest
+--   bytes_max?: approximate limit on the bytes to return; empty = no limit
 -- Replies:
---   OK ended:text is_kept may_have_emitted is_full entries[id:text offset:digits is_gap has_more batch:bytes]: ended = the
---     state of a job that has ended, else empty; is_full = 1 if further entries may follow; see queue/lib/storage/job_stream
+--   OK ended:text is_kept may_have_emitted is_full entries[id:text offset:digits is_gap has_more batch:bytes]: ended is the
+--     job's final state, or empty. is_kept = 1 if the job is kept after it ends. is_full = 1 if the page is full, so more
+--     entries may follow. The other values are described in queue/lib/storage/job_stream
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log e + b) with e entries, and b bytes in at most 100 of them, about 1 MiB at most
 -- Retry: read-only

@@ -1,11 +1,16 @@
 --- queue.expire_subscription: remove a temporary subscription from its topic if nobody has used it for its idle_ms.
--- Promises: a subscription stays while a consumer waits there or has a message of it. Otherwise the same as queue.unsubscribe.
+-- Promises: a subscription stays while it has a waiting consumer or a message in flight. Otherwise the same as
+--   queue.unsubscribe.
 -- KEYS: fence topic_settings topic_ready queue
 -- ARGV:
 --   subscription: name of the subscription
 -- Replies:
 --   OK has_ended: 1 when the subscription is being removed, 0 when it stays
+--   SUBSCRIPTION_UNKNOWN (from queue/lib/storage/queue): refused: the subscription does not exist
 -- Complexity: O(s) with s subscriptions, at most 500
+
+-- Called by the partition owner, the node that runs the background tasks, when queue.process_due reports the subscription as
+-- idle. The script checks again, because a consumer may have arrived since.
 local Memory = require("lib.memory")
 local Subscription = require("queue.lib.delivery.subscription")
 local Queue = require("queue.lib.storage.queue")

@@ -1,15 +1,18 @@
 --- queue.subscribe: add a subscription to a topic.
 -- Promises: the subscription gets all messages published from now on, and starts with the topic's settings. An existing
---   subscription stays as it is; for a temporary one this counts as a use.
+--   subscription does not change, except that a temporary one restarts its idle time.
 -- KEYS: fence topic_settings settings due topic_ready ready outcome?
 -- ARGV:
 --   subscription: name of the subscription
---   idle_ms?: after how long without a use the subscription ends, ms; empty = it stays
+--   idle_ms?: makes the subscription temporary: it is removed when unused for this long, ms; empty = it is permanent
 -- Replies:
 --   OK created: 1, or 0 when it exists already
 --   TOPIC_IN_USE why:text: refused: a subscription with this name is still being removed
 --   SUBSCRIPTIONS_FULL limit: refused: the topic already has the maximum number of subscriptions
 -- Complexity: O(s) with s subscriptions, at most 500
+
+-- A subscription is a queue of its own that gets a copy of each message of its topic. KEYS.topic_settings and KEYS.topic_ready
+-- belong to the topic, and KEYS.settings and KEYS.ready to the subscription.
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local Limits = require("limits")
@@ -36,12 +39,14 @@ end
 if #names >= Limits.subscriptions_max then
   return { SUBSCRIPTIONS_FULL, Limits.subscriptions_max }
 end
+-- A subscription that has left its topic keeps its settings until queue.purge has removed its messages.
 if redis.call("EXISTS", KEYS.settings) == 1 then
   return { TOPIC_IN_USE, "leaving" }
 end
 names[#names + 1] = ARGV.subscription
 config.subscriptions = names
 redis.call("SET", KEYS.topic_settings, cmsgpack.pack(config))
+-- From here on, `config` becomes the subscription's settings: those of the topic, without its subscriptions and pauses.
 config.subscriptions, config.paused_in, config.paused_out = nil, nil, nil
 config.subscription = true
 if ARGV.idle_ms ~= "" then
@@ -49,6 +54,6 @@ if ARGV.idle_ms ~= "" then
   Due.wake_owner_by({ due = KEYS.due, ready = KEYS.ready }, now_ms + config.idle_ms)
 end
 redis.call("SET", KEYS.settings, cmsgpack.pack(config))
--- Both are listed from now on (see Queue.list).
+-- Register the topic and the subscription in `due`, where queue.topics finds them. The score +inf means that no work is due.
 redis.call("ZADD", KEYS.due, "NX", "+inf", KEYS.topic_ready, "+inf", KEYS.ready)
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, 1 })

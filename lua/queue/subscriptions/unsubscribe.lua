@@ -1,10 +1,10 @@
 --- queue.unsubscribe: remove a subscription from a topic.
--- Promises: nothing is published to the subscription from now on; queue.purge removes its messages. After the last subscription
---   is removed, new messages go to the topic's own queue.
+-- Promises: nothing is published to the subscription from now on. Its messages stay until queue.purge removes them. After the
+--   last subscription is removed, new messages go to the topic's own queue.
 -- KEYS: fence topic_settings due topic_ready inflight settings outcome?
 -- ARGV:
 --   subscription: name of the subscription
---   is_forced?: 1 = remove it even while messages of it are in flight, empty = refuse that
+--   is_forced?: 1 = remove the subscription even while it has messages in flight, empty = refuse that
 -- Replies:
 --   OK: the subscription is being removed
 --   TOPIC_IN_USE why:text: refused: messages are in flight

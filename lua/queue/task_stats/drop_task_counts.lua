@@ -1,10 +1,10 @@
 --- queue.drop_task_counts: remove the counts of a queue's tasks.
--- Promises: a repeat of a report that was counted does not bring its counts back.
+-- Promises: repeating a report that was already counted does not bring its counts back.
 -- KEYS: fence task_counts failing_queues
 -- ARGV:
 --   name: name of the queue
 -- Replies:
---   OK
+--   OK: the counts are removed
 -- Complexity: O(log q) with q failing queues
 local Memory = require("lib.memory")
 

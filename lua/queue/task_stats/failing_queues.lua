@@ -1,10 +1,10 @@
---- queue.failing_queues: list the queues of a partition for which a worker has reported a task that mostly failed.
+--- queue.failing_queues: list a partition's queues in which a worker has reported that most attempts of a task failed.
 -- Promises: changes nothing.
 -- KEYS: fence failing_queues
 -- ARGV:
---   within_ms: largest age of that report, ms
+--   within_ms: maximum age of that report, ms
 -- Replies:
---   OK queues[name:text at_ms:digits]: the 1000 with the latest such reports, and the Redis time of these
+--   OK queues[name:text at_ms:digits]: up to 1000 queues with the Redis time of their latest such report, newest first
 -- Complexity: O(log q + n) with q such queues and n listed
 -- Retry: read-only
 local Clock = require("lib.clock")

@@ -1,21 +1,27 @@
 --- queue.collect_children: read a page of the outcomes of a step's children.
--- Promises: the first page is empty while a child is pending or unpublished. An unfinished child that its batch does not count,
---   because it was imported or redriven, becomes pending. A child is unfinished until it has settled (see
---   queue/lib/jobs/wind_down).
+-- Promises: the first page is empty while any child is pending or unpublished. An unfinished child that the batch does not
+--   count, because it was imported or redriven, becomes pending. A child counts as unfinished until it has settled.
 -- KEYS: fence queue
 -- ARGV:
---   stem: of the children's ids
---   topic_name: of this topic
---   parent?: see queue/lib/steps/children; empty = only make the child at `offset` pending, if a parent waits for it
+--   stem: common prefix of the children's ids
+--   topic_name: name of this topic
+--   parent?: the parent's queue, id and step; empty = only make the child at `offset` pending, if a parent waits for it
 --   published: how many children the parent knows to be published
---   count: of all children
+--   count: total number of children
 --   offset: the number of children before this page
 --   never_waits?: 1 = the parent's saga_wait is never, so a child need not settle
 -- Replies:
---   OK published outcomes[state:text result:bytes reason:bytes error:bytes]: how many children have been published; state:
---     unfinished, vanished, or how the child has ended
+--   OK published outcomes[state:text result:bytes reason:bytes error:bytes]: published is the number of children published so
+--     far. Each state is unfinished, vanished, or the state in which the child ended
 -- Complexity: O(n) with n children, at most 200, within the read budget
 -- Retry: always safe
+
+-- Called in the children's queue when a parent job asks for their results. The children of a step form a batch, which counts
+-- how many are pending and has the parent woken when none is left (see queue/lib/steps/children). A child's id is made of the
+-- stem, a prefix that all children of the step share, and the child's index.
+--
+-- A job has settled when it has ended, and so have its children and the cleanups that undo it (see queue/lib/jobs/wind_down).
+-- The read budget limits the bytes that one call reads (see queue/lib/storage/read_budget).
 local Memory = require("lib.memory")
 local Limits = require("limits")
 local Batches = require("queue.lib.jobs.batches")
@@ -35,12 +41,15 @@ local stem, offset, count, messages = ARGV.stem, tonumber(ARGV.offset), tonumber
 local batch = Children.read(queue, stem, ARGV.published)
 Memory.ignore_maxmemory(messages)
 
+-- Makes an unfinished child pending if the batch is not waiting for it. An imported child does not belong to this batch yet,
+-- and a redriven child was already counted as ended.
 local function adopt_if_uncounted(id, state, job)
   if state == "unfinished" and (job[Children.opened_at] ~= batch[Children.opened_at] or job.is_counted) then
     Children.adopt(queue, batch, stem, id, job)
   end
 end
 
+-- Makes the batch wait for a child that has ended but not settled.
 local function keep_pending(id)
   local membership = { batch = stem, [Children.opened_at] = batch[Children.opened_at] }
   if Batches.defer_count(queue, id, membership, 0, Limits.saga_wait_check_ms) then
@@ -58,6 +67,7 @@ local function outcome_of(id, state)
   return { state, "", Record.without_claim(reason), Record.error_of(delivered or "") }
 end
 
+-- Adds an imported child to the batch, if a parent still waits for that batch.
 local function link_imported_child()
   if batch.check and offset < batch.positions then
     local id = Children.child_id(stem, offset)

@@ -1,13 +1,19 @@
---- queue.find_parent: find the parent of a child, or of the child that a cleanup undoes.
--- Promises: changes nothing. Of several copies of an imported parent, it names any one.
+--- queue.find_parent: find the parent of a child job. For a cleanup, find the parent of the job that the cleanup undoes.
+-- Promises: changes nothing. If an import has made several copies of the parent, any one of them is returned.
 -- KEYS: fence messages
 -- ARGV:
---   id: of the child or cleanup
+--   id: id of the child job or the cleanup
 -- Replies:
---   OK is_cleanup queue?:text id?:text is_awaited?: 1 if the message is a cleanup; the queue and id of the parent, if there is one;
---     1 if the message is a cleanup that the parent awaits
+--   OK is_cleanup queue?:text id?:text is_awaited?: is_cleanup = 1 if the message is a cleanup. queue and id name the parent,
+--     if there is one. is_awaited = 1 if the parent waits for this cleanup
 -- Complexity: O(1)
 -- Retry: read-only
+
+-- A node calls this script repeatedly to walk up a job's ancestors. A child's id is made of the stem, a prefix that all
+-- children of the step share, and the child's index. The stem also names the children's batch, which records their parent
+-- (see queue/lib/steps/children).
+--
+-- A cleanup is a message that a job stores with queue.on_failure, and that is released into the queue if the job fails.
 local ChildChecks = require("queue.lib.steps.child_checks")
 local Children = require("queue.lib.steps.children")
 local JobRecord = require("queue.lib.storage.job_record")

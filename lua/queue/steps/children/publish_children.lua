@@ -1,25 +1,31 @@
 --- queue.publish_children: publish the next children of a step, as many as the topic has room for.
--- Promises: each position is published once, in order. No child is dropped to make room for its siblings.
---   In its own full topic, a parent lends its place to one child at a time.
+-- Promises: each child is published once, in order. No child is dropped to make room for its siblings. If the parent's own
+--   topic is full, one child at a time may use the parent's share of max_length.
 -- KEYS: fence queue
 -- ARGV:
---   stem: of the children's ids
---   topic_name: of this topic
---   parent: see queue/lib/steps/children
+--   stem: common prefix of the children's ids
+--   topic_name: name of this topic
+--   parent: the parent's queue, id and step, separated by <nul>
 --   published: how many children the parent knows to be published
---   count: of all children
---   offset: the number of children before the first message
+--   count: total number of children
+--   offset: index of this call's first child, from 0
 --   pending_max: how many children may be unfinished afterwards
---   batch: an unused text, delay_ms and data of each message, packed
+--   batch: packed list with id, delay_ms and data of each message. The ids are ignored
 --   options?: as in queue.publish
 --   reserves?: as in queue.publish
---   in_saga?: 1 = the parent is in a saga
+--   in_saga?: 1 = the parent or one of its ancestors has cleanups (see queue.on_failure)
 --   lender?: as in queue.fan_out
 -- Replies:
---   OK published pending stored: how many children have been published, are unfinished, and were stored by this call
---   FIELD_INVALID field:text: children_topic: it has subscriptions
+--   OK published pending stored: the numbers of children that are published so far, are unfinished, and were stored by this
+--     call
+--   FIELD_INVALID field:text: refused: the topic has subscriptions. field is children_topic
+--   TOPIC_FULL (from queue/lib/publishing/store): refused: the messages would exceed the queue's max_length
 -- Complexity: O(n log m) with n messages, at most 1000, and m messages of the topic
 -- Retry: always safe
+
+-- Called in the children's queue, after queue.children has stored the step in the parent's journal. A child's id is made of the
+-- stem, a prefix that all children of the step share, and the child's index. The children form a batch, whose field `positions`
+-- counts those that are published (see queue/lib/steps/children). A repeated call skips them.
 local Limits = require("limits")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local LentPlaces = require("queue.lib.publishing.lent_places")
@@ -38,10 +44,12 @@ elseif queue.config.subscriptions then
 end
 local stem, messages = ARGV.stem, cmsgpack.unpack(ARGV.batch)
 local batch = Children.read(queue, stem, ARGV.published)
+-- `repeated` is how many of this call's messages are already published. It is negative if earlier children are still missing.
 local repeated = batch.positions - ARGV.offset
 local count = math.min(#messages / MessageList.stride - repeated, ARGV.count - batch.positions, ARGV.pending_max - batch.pending)
 if queue.config.max_length then
-  -- A lone child meets the topic's `overflow` like any message, so that a topic which is always full does not starve the parent.
+  -- Publish only as many children as fit. But if none is pending, try one anyway, and let the topic's `overflow` setting
+  -- decide. Otherwise a topic that is always full would starve the parent.
   count = math.min(count, math.max(queue.config.max_length - Queue.length(queue), 1 - batch.pending))
 end
 if repeated < 0 or count <= 0 then
@@ -69,11 +77,12 @@ Children.save(queue, batch, stem, ARGV.topic_name, ARGV.parent)
 Store.drop_oldest(queue, excess)
 local options, pending_before = Options.decode(ARGV.options), batch.pending
 for number = repeated + 1, repeated + count do
-  local id, own = id_of(number - repeated), Options.named(options[number])
-  local job = JobRecord.new_child(own.keep_ms, ARGV.in_saga == "1")
-  own.keep_ms = Limits.keep_finished_ms_max
+  local id, own_options = id_of(number - repeated), Options.named(options[number])
+  -- The child must be kept until the parent has read its result. Its own keep_ms applies after queue.release_children.
+  local job = JobRecord.new_child(own_options.keep_ms, ARGV.in_saga == "1")
+  own_options.keep_ms = Limits.keep_finished_ms_max
   local _, delay_ms, data = MessageList.get(messages, number)
-  if Store.message(queue, id, delay_ms, data, own, number) == 1 then
+  if Store.message(queue, id, delay_ms, data, own_options, number) == 1 then
     Children.adopt(queue, batch, stem, id, job)
   end
 end

@@ -1,10 +1,10 @@
 --- queue.release_children: stop keeping a page of a step's children for their parent.
--- Promises: each child is then kept as long as any other job. A dead one stays kept at least as long as dead letters are, so that
---   its parent finds the result if both are redriven. So does one in a saga with a dead letter below it, which may yet be
---   marked as undone or superseded.
+-- Promises: each child is then kept as long as any other job. A dead child is kept at least as long as dead letters are, so
+--   that its parent finds the result if both are redriven. The same holds for a child in a saga that has a dead descendant,
+--   which may yet have to be marked as undone or superseded.
 -- KEYS: fence queue
 -- ARGV:
---   stem: of the children's ids
+--   stem: common prefix of the children's ids
 --   first: index of the first child of the page
 --   last: index of the last one
 --   is_orphaned?: 1 = the parent is gone
@@ -12,6 +12,12 @@
 --   OK orphans:text[]: ids of the unfinished children of a parent that is gone, which the caller must cancel
 -- Complexity: O(n log m) with n children, at most 200, and m messages of the topic
 -- Retry: always safe
+
+-- Finished children are kept so that their parent job can read their results. The partition owner, the node that runs the
+-- background tasks, calls this script once the parent has stored those results or is gone.
+--
+-- A child's id is made of the stem, a prefix that all children of the step share, and the child's index. The marks of a saga
+-- are explained in queue/lib/storage/job_record.
 local Memory = require("lib.memory")
 local Limits = require("limits")
 local Children = require("queue.lib.steps.children")
@@ -35,6 +41,7 @@ for index = tonumber(ARGV.first), math.min(ARGV.last, ARGV.first + Limits.jobs_a
     if is_orphan then
       reply[#reply + 1] = id
     end
+    -- Only a finished job has job.state. A child that has none and is no orphan is a dead letter, or has been redriven.
     if not (job.state or is_orphan) or job.state == "dead" or job.has_dead_descendants and not job.is_superseded then
       keep_ms = math.max(keep_ms, config.dead_retention_ms or Limits.dead_retention_ms_default)
     end

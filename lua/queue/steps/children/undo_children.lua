@@ -1,17 +1,25 @@
 --- queue.undo_children: mark a page of the children of a removed step as undone, and cancel the unfinished ones.
--- Promises: no redrive of this topic runs them afterwards. The last child goes first, because cancelling an earlier one of an
---   ordering key would start the next.
+-- Promises: no redrive in this topic runs these children afterwards. They are handled from last to first, because cancelling an
+--   earlier child would start the next one with the same ordering key.
 -- KEYS: fence queue
 -- ARGV:
---   stem: of the children's ids
+--   stem: common prefix of the children's ids
 --   count: how many children, from the first, are not marked yet
---   parent_queue?: as in `parents` of queue/lib/steps/children, empty = shared children are marked, too
+--   parent_queue?: the parent's queue; empty = also mark children that an imported copy of the parent shares
 -- Replies:
---   OK left moved dead_letter_topic:text groups:bytes are_shared?: the count for the next call; how many of the page have moved to
---     another topic, where they have no mark; the setting of this topic; the children of the page's children, packed as in
---     queue/lib/jobs/wind_down; 1 if none is marked, because a copy of the parent shares them
+--   OK left moved dead_letter_topic:text groups:bytes are_shared?: left is the count for the next call.
+--     moved counts the page's children that have moved to another topic, where they are not marked.
+--     dead_letter_topic is this topic's setting. groups has the grandchildren, packed as in queue/lib/jobs/wind_down.
+--     are_shared = 1 if nothing was marked, because a copy of the parent shares the children
 -- Complexity: O(n log m) with n children, at most 200, within the read budget, and m messages of the topic
 -- Retry: always safe
+
+-- Called after queue.rerun has removed a step that had children. The new run starts its own children, so the old ones must
+-- never run again. The partition owner sets the same marks in the background, but a redrive could be faster. So the node calls
+-- this script before it responds, and repeats the call for the grandchildren in the reply.
+--
+-- A child's id is made of the stem, a prefix that all children of the step share, and the child's index. The read budget limits
+-- the bytes that one call reads (see queue/lib/storage/read_budget).
 local Memory = require("lib.memory")
 local Limits = require("limits")
 local ChildStop = require("queue.lib.delivery.child_stop")
@@ -37,7 +45,7 @@ while left > page_end and ReadBudget.has_room(queue) do
   left = left - 1
   local id = Children.child_id(ARGV.stem, left)
   local state, job = Children.state_of_child(queue, id)
-  -- A dead letter that is about to move counts, too.
+  -- A dead child that has job.state has already moved. In a topic with a dead-letter topic, any other is about to move.
   if state == "dead" and (job.state or dead_letter_topic) then
     moved = moved + 1
   end

@@ -1,15 +1,22 @@
---- queue.find_blocked_child: find a child that waits for an ordering key whose holder waits for children.
--- Promises: changes nothing. Finds none behind a sibling.
+--- queue.find_blocked_child: find a child that waits for an ordering key, while the job that holds it waits for children.
+-- Promises: changes nothing. A child that waits behind one of its siblings is not reported.
 -- KEYS: fence messages keys_in_flight
 -- ARGV:
---   stem: of the children's ids
+--   stem: common prefix of the children's ids
 --   offset: the number of children before this page
---   at_once?: 1 = also search before the first periodic check of the children
+--   at_once?: 1 = search even if the wait is not overdue yet
 -- Replies:
---   OK next id?:text key?:text holder?:text slots? is_overdue?: the offset of the next page, 0 = none; the child, its key, and the
---     id of the holder; how many slots of the key are taken; 1 from the first periodic check of the children on
+--   OK next id?:text key?:text holder?:text slots? is_overdue?: next is the offset of the next page, 0 = none. id and key are
+--     the child and its ordering key. holder is the job that holds the ordering key, and slots counts its used slots.
+--     is_overdue = 1 if the children have been awaited long enough to suspect a deadlock
 -- Complexity: O(n) with n children, at most 1000
 -- Retry: read-only
+
+-- Used to detect a deadlock. By default, a parent job keeps its ordering key while it waits for children, so a descendant that
+-- needs the same ordering key may never start. This script finds a candidate, and the node checks whether `holder` is its
+-- ancestor.
+--
+-- A child's id is made of the stem, a prefix that all children of the step share, and the child's index.
 local Clock = require("lib.clock")
 local Limits = require("limits")
 local ChildChecks = require("queue.lib.steps.child_checks")
@@ -25,8 +32,8 @@ end
 local next_offset = math.min(ARGV.offset + page_max, batch.positions)
 for index = tonumber(ARGV.offset), next_offset - 1 do
   local id = Children.child_id(ARGV.stem, index)
-  local place = redis.call("HGET", KEYS.messages, Record.place_field .. id)
-  local key = place and Record.ordering_member_key(place)
+  local waiting_member = redis.call("HGET", KEYS.messages, Record.place_field .. id)
+  local key = waiting_member and Record.ordering_member_key(waiting_member)
   local holder = key and redis.call("HGET", KEYS.messages, Record.key_holder_field .. key)
   if holder and string.sub(holder, 1, ChildChecks.stem_bytes) ~= ARGV.stem then
     local slots = tonumber(redis.call("HGET", KEYS.keys_in_flight, key) or 0)

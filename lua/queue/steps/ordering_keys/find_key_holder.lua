@@ -2,16 +2,19 @@
 -- Promises: changes nothing.
 -- KEYS: fence messages keys_in_flight
 -- ARGV:
---   id: of the message
+--   id: id of the message
 -- Replies:
---   OK holder?:text slots? published_ms?: the id of that job, if there is one; how many slots of the key are taken; when the
---     message was published
+--   OK holder?:text slots? published_ms?: holder is the id of that job, if there is one. slots counts the used slots of the
+--     ordering key. published_ms is when the waiting message was published
 -- Complexity: O(1)
 -- Retry: read-only
+
+-- Used to detect a deadlock in which a parent job holds an ordering key, and indirectly waits for a message that needs it.
+-- queue.children records which parent holds each ordering key.
 local Record = require("queue.lib.storage.record")
 
-local place = redis.call("HGET", KEYS.messages, Record.place_field .. ARGV.id)
-local key = place and Record.ordering_member_key(place)
+local waiting_member = redis.call("HGET", KEYS.messages, Record.place_field .. ARGV.id)
+local key = waiting_member and Record.ordering_member_key(waiting_member)
 local holder = key and redis.call("HGET", KEYS.messages, Record.key_holder_field .. key)
 if not holder then
   return { OK }

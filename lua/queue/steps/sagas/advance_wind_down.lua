@@ -1,17 +1,23 @@
---- queue.advance_wind_down: store what a check of a wind-down has found, and end the wind-down if all children have settled.
--- Promises: at its end, the first cleanup gets the slot of the ordering key. Until then it is checked again, without a timeout. A
---   check of an earlier revision stores nothing.
+--- queue.advance_wind_down: store the progress of a wind-down, and end the wind-down if all children have settled.
+-- Promises: when the wind-down ends, the job's first cleanup gets the slot of the ordering key. Until then the wind-down is
+--   checked repeatedly, with no timeout. A check of an earlier revision stores nothing.
 -- KEYS: fence queue
 -- ARGV:
---   id: of the job
---   revision: of the wind-down that was checked (see queue/lib/jobs/wind_down)
---   claimed_until: the time of its check, from ChildChecks.claim
---   progress: packed, as in the wind-down
+--   id: id of the job
+--   revision: revision of the wind-down that was checked. It changes when the wind-down begins again
+--   claimed_until: end of the caller's claim on the check, from ChildChecks.claim
+--   progress: new value of the wind-down's field `progress`, packed
 -- Replies:
---   OK waiter?:text is_overdue?: if the wind-down has ended, the parent whose own should be checked now; 1 the first time that it
---     awaits a job after a minute
+--   OK waiter?:text is_overdue?: if the wind-down has ended, waiter is the parent job whose wind-down should be checked now.
+--     is_overdue = 1 the first time that the wind-down is still awaiting a job after a minute
 -- Complexity: O(s log m) with s steps that have children, at most 1000, and m messages of the topic
 -- Retry: always safe
+
+-- A wind-down cancels and awaits the children of a job that has ended, before that job's cleanups run
+-- (see queue/lib/jobs/wind_down). A child has settled when it has ended, and so have its own children and cleanups.
+--
+-- The children may be in other partitions. So the partition owner, the node that runs the background tasks, checks them with
+-- queue.stop_children in their queues, and then calls this script in the parent's queue with what it has found.
 local Memory = require("lib.memory")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Batches = require("queue.lib.jobs.batches")
@@ -28,7 +34,8 @@ if refusal then
   return refusal
 end
 local id, field, now_ms = ARGV.id, Record.wind_down_field .. ARGV.id, queue.now_ms
--- The end of an open step's children, or of a child's wind-down, asks for a check at once. Polling finds all other ends.
+-- The bounds of the polling interval. A check is triggered at once when the children of an open step end, or when a child's
+-- wind-down ends. Any other change is found only by polling.
 local poll_ms_min, poll_ms_max = 100, 10000
 local wind_down = WindDown.read(queue, id)
 Memory.ignore_maxmemory(queue.messages)
@@ -43,6 +50,8 @@ for _, group in ipairs(wind_down.groups) do
   total = total + group.count
 end
 
+-- Stores the progress and schedules the next check. While a job is awaited, the interval is a quarter of the wind-down's age.
+-- Otherwise there are more children to visit, so the next check is due at once.
 local function check_again()
   wind_down.progress = progress
   WindDown.save(queue, id, wind_down)
@@ -52,6 +61,7 @@ local function check_again()
   end
 end
 
+-- Deletes the wind-down, starts the job's first cleanup, and passes on the ordering key.
 local function end_wind_down()
   redis.call("HDEL", queue.messages, field)
   redis.call("ZREM", queue.expiring, field)

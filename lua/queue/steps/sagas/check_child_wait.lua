@@ -1,13 +1,17 @@
 --- queue.check_child_wait: find the parents that wait for a child which has ended but not settled.
--- Promises: reports a wait of a minute once for all children of a step.
+-- Promises: a wait that has lasted a minute is reported as overdue, once for all children of a step.
 -- KEYS: fence queue
 -- ARGV:
---   id: of the child
+--   id: id of the child job
 -- Replies:
---   OK overdue_id:text overdue_topic:text parents[queue:text id:text]: if the wait is to be reported, the values of awaited_job in
---     queue/lib/jobs/wind_down; the parent and its imported copies
+--   OK overdue_id:text overdue_topic:text parents[queue:text id:text]: if the wait is overdue, the first two values name the
+--     job that is holding it up (see WindDown.awaited_job). parents has the parent job and its imported copies
 -- Complexity: O(p) with p copies of the parent
 -- Retry: always safe
+
+-- A job has settled when it has ended, and so have its children and the cleanups that undo it (see queue/lib/jobs/wind_down). A
+-- parent normally waits for that. The partition owner calls this script when such a wait begins, and then once a minute, to
+-- warn of a long wait and to apply the parents' setting saga_wait.
 local Memory = require("lib.memory")
 local Batches = require("queue.lib.jobs.batches")
 local WindDown = require("queue.lib.jobs.wind_down")
@@ -20,6 +24,7 @@ if refusal then
   return refusal
 end
 local overdue_id_at, overdue_topic_at = 2, 3
+-- An unsettled child has an uncounted_field, which names the batch of children that has not counted its end yet.
 local reply, deferred = { OK, "", "" }, Record.read_packed(queue.messages, Record.uncounted_field .. ARGV.id)
 local batch = deferred.batch and Record.read_packed(queue.messages, Record.batch_field .. deferred.batch) or {}
 if not batch.parents then

@@ -2,12 +2,15 @@
 -- Promises: changes nothing.
 -- KEYS: fence queue
 -- ARGV:
---   id: of the parent
+--   id: id of the parent job
 -- Replies:
---   OK saga_wait:text is_unfinished frees_slots?: never, always, or empty; 1 if the parent has not ended; 1 if key_hold is
---     while_running
+--   OK saga_wait:text is_unfinished frees_slots?: saga_wait is never, always, or empty if it is not set. is_unfinished = 1 if
+--     the parent has not ended. frees_slots = 1 if key_hold is while_running
 -- Complexity: O(1)
 -- Retry: read-only
+
+-- saga_wait says whether a parent job waits for the cleanups of its children (see queue/lib/jobs/wind_down). The children may
+-- be in another partition, where scripts cannot read the parent's settings. So the node reads the setting here at each check.
 local Children = require("queue.lib.steps.children")
 local Queue = require("queue.lib.storage.queue")
 

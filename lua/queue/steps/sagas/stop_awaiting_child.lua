@@ -1,12 +1,15 @@
---- queue.stop_awaiting_child: count a child that has ended although it has not settled, because its parent never waits for that.
--- Promises: counts the child once. Its wind-down and its cleanups go on.
+--- queue.stop_awaiting_child: let a parent job stop waiting for a child that has ended but not settled.
+-- Promises: the child is counted as ended once. Its wind-down and its cleanups continue.
 -- KEYS: fence queue
 -- ARGV:
---   id: of the child
+--   id: id of the child job
 -- Replies:
---   OK: done
+--   OK: the child's batch no longer waits for it to settle
 -- Complexity: O(log m) with m messages of the topic
 -- Retry: always safe
+
+-- Called when the partition owner finds that the parent's queue has saga_wait = never. A job has settled when it has ended, and
+-- so have its children and the cleanups that undo it (see queue/lib/jobs/wind_down).
 local Memory = require("lib.memory")
 local Batches = require("queue.lib.jobs.batches")
 local Queue = require("queue.lib.storage.queue")

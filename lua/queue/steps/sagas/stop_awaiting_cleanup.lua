@@ -1,13 +1,17 @@
---- queue.stop_awaiting_cleanup: let a parent go on without a cleanup of its child, because that cleanup may wait for the parent.
+--- queue.stop_awaiting_cleanup: let a parent job stop waiting for a cleanup of its child.
 -- Promises: changes nothing for any other message. The later cleanups of the same job still run after this one.
 -- KEYS: fence queue
 -- ARGV:
---   id: of the cleanup
+--   id: id of the cleanup
 --   not_before_ms=0: a call before this time changes nothing
 -- Replies:
 --   OK has_stopped?: 1 if this call has ended the wait
 -- Complexity: O(log m) with m messages of the topic
 -- Retry: always safe
+
+-- Called to break a deadlock, in which the cleanup may itself be waiting for the parent (see queue.check_cleanup_wait). A
+-- cleanup is a message that a job stores with queue.on_failure, and that is released into the queue if the job fails. The
+-- cleanup is not cancelled.
 local Memory = require("lib.memory")
 local Batches = require("queue.lib.jobs.batches")
 local JobRecord = require("queue.lib.storage.job_record")

@@ -1,26 +1,34 @@
---- queue.stop_children: cancel a page of the children of a job that winds down, and find whether they have settled.
--- Promises: a missing child has ended, and is not published afterwards. The last child goes first, because cancelling an earlier
---   one of an ordering key would start the next. A child that is marked as undone passes that on to its own children before it
---   settles. The wind-down of a rerun, or of a dead parent's cancel, awaits no child, and leaves those that a copy of the
---   parent shares.
+--- queue.stop_children: cancel a page of a job's children during its wind-down, and check whether they have settled.
+-- Promises: a missing child counts as ended, and cannot be published afterwards. Children are handled from last to first,
+--   because cancelling an earlier child would start the next one with the same ordering key. A child that is marked as undone
+--   passes the mark to its own children before it settles. After a rerun or the cancellation of a dead parent, no child is
+--   awaited, and children that a copy of the parent shares are left alone.
 -- KEYS: fence queue
 -- ARGV:
---   stem: of the children's ids
---   topic_name: of this topic
---   parent: see queue/lib/steps/children
+--   stem: common prefix of the children's ids
+--   topic_name: name of this topic
+--   parent: the parent's queue, id and step, separated by <nul>
 --   is_concluded?: 1 = the step is concluded, so all children were published
---   count: of all children
+--   count: total number of children
 --   offset: how many of the last children to skip
---   undoes?: 1 = mark them as undone (see queue/lib/storage/job_record)
---   supersedes?: 1 = also mark their cleanups as superseded
+--   undoes?: 1 = mark the children as undone, so that no redrive runs them
+--   supersedes?: 1 = a new run follows, so also mark their cleanups as superseded
 --   awaits_missing?: 1 = a missing child has not settled, because it may still be imported
 --   never_waits?: 1 = the parent's saga_wait is never, so a child need not settle
 -- Replies:
---   OK stopped settled has_dead awaited_id:text awaited_topic:text: how many children the call has reached, and how many of these
---     before the first unsettled one; 1 if a dead letter is among the latter or below them; the job that the unsettled one waits
---     for, or itself. The topic is empty if it is this one
+--   OK stopped settled has_dead awaited_id:text awaited_topic:text: stopped counts the children that the call has handled, and
+--     settled those before the first unsettled one. has_dead = 1 if a settled child or one of its descendants is a dead letter.
+--     awaited_id is the job that the unsettled child waits for, or that child itself. awaited_topic is empty for this topic
 -- Complexity: O(n log m) with n children, at most 200, within the read budget, and m messages of the topic
 -- Retry: always safe
+
+-- A wind-down cancels and awaits the children of a job that has ended, before that job's cleanups run
+-- (see queue/lib/jobs/wind_down). The partition owner calls this script in the children's queue, and stores the result with
+-- queue.advance_wind_down in the parent's queue.
+--
+-- A child has settled when it has ended, and so have its own children and cleanups. A child's id is made of the stem, a prefix
+-- that all children of the step share, and the child's index. The read budget limits the bytes that one call reads
+-- (see queue/lib/storage/read_budget).
 local Memory = require("lib.memory")
 local Limits = require("limits")
 local ChildStop = require("queue.lib.delivery.child_stop")
@@ -38,16 +46,20 @@ end
 local stem, count = ARGV.stem, tonumber(ARGV.count)
 local undoes, supersedes = ARGV.undoes == "1", ARGV.supersedes == "1"
 local parent_queue, parent_id = Children.parse_parent(ARGV.parent)
-local is_rerun = parent_id and WindDown.is_unawaited(parent_id)
--- A cancelled parent may have moved to a dead-letter topic. It looks like a copy then, but no parent waits for released children.
-local may_be_shared = is_rerun and (undoes or Children.read(queue, stem, 0).check)
+-- A wind-down is unawaited if it was begun by a rerun, or by the cancellation of a dead parent.
+local is_unawaited = parent_id and WindDown.is_unawaited(parent_id)
+-- An import into another topic makes a copy of the parent, which may still need these children. A cancelled parent that has
+-- moved to a dead-letter topic looks like such a copy too. So after a cancellation, children count as shared only while their
+-- batch has a `check`, which means that they are still kept for some parent.
+local may_be_shared = is_unawaited and (undoes or Children.read(queue, stem, 0).check)
 if may_be_shared and Children.are_shared(queue, stem, parent_queue) then
   local skipped = count - ARGV.offset
   return { OK, skipped, skipped, 0, "", "" }
 end
-local never_waits = is_rerun or ARGV.never_waits == "1"
+local never_waits = is_unawaited or ARGV.never_waits == "1"
 
--- A batch reports only the first end of a child, and not that of a wind-down which began later.
+-- Records in the child's wind-down that this parent must be checked when it ends. The children's batch cannot report that: it
+-- reports only a child's first end, and the wind-down may have begun later.
 local function await_wind_down(id)
   local wind_down = WindDown.read(queue, id)
   if wind_down and wind_down.waiter ~= ARGV.parent then
