@@ -129,13 +129,13 @@ local function is_elsewhere(id)
       return true
     end
   end
-  return Job.is_finished(KEYS.messages, id) or redis.call("HEXISTS", KEYS.messages, Record.place_field .. id) == 1
+  return Job.is_finished(KEYS.messages, id) or redis.call("HEXISTS", KEYS.messages, Record.member_field .. id) == 1
 end
 
 -- Returns the id of the job whose wind-down is exported with this message, which is normally the message itself. A wind-down
 -- can outlive its job's record, so the first of that job's waiting cleanups carries it (see queue/lib/jobs/chain).
 local function wind_down_job_id(id, member)
-  local chain_job_id = part == "waiting" and Chain.owner(member)
+  local chain_job_id = part == "waiting" and Chain.job_id_of(member)
   if not chain_job_id then
     return id
   end

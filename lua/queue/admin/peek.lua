@@ -115,7 +115,7 @@ local function locate(id)
       return state, tonumber(score)
     end
   end
-  return redis.call("HEXISTS", KEYS.messages, Record.place_field .. id) == 1 and "waiting" or "ready"
+  return redis.call("HEXISTS", KEYS.messages, Record.member_field .. id) == 1 and "waiting" or "ready"
 end
 
 -- Find the ids of the page.

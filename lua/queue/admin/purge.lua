@@ -193,7 +193,7 @@ local function purge_topic()
   -- them.
   if not queue.shared and redis.call("EXISTS", queue.waiting_consumers) == 1 then
     Queue.mark_special(queue)
-    Due.wake_owner_by(queue, queue.now_ms)
+    Due.process_by(queue, queue.now_ms)
   end
   return removed, false
 end
@@ -211,7 +211,7 @@ end
 if state ~= "topic" and queue.is_listed then
   WaitingConsumers.wake(queue)
   -- Wake the partition owner, which deletes the topic if it is empty, and the ready list if all its messages are removed.
-  Due.wake_owner_by(queue, queue.now_ms)
+  Due.process_by(queue, queue.now_ms)
 end
 local reply = { OK, removed, more and 1 or 0 }
 if #queue.with_streams > 0 then

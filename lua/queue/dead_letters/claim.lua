@@ -118,7 +118,7 @@ for number, letter in ipairs(letters) do
   redis.call("HSET", messages, Record.reason_field .. letter.id, Record.with_claim(letter.reason, claimed_until))
 end
 if has_ready then
-  Due.wake_owner_by(queue, now_ms + ARGV.claim_ms)
+  Due.process_by(queue, now_ms + ARGV.claim_ms)
 end
 outcome.claimed_until = claimed_until
 Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, ClaimOutcome.build(outcome))

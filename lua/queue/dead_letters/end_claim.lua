@@ -65,6 +65,6 @@ end
 WaitingConsumers.wake(queue)
 -- After a successful move, wake the partition owner to send the next dead letters to the dead-letter topic at once.
 if ARGV.has_moved == "1" and queue.config.dead_letter_topic then
-  Due.wake_owner_by(queue, queue.now_ms)
+  Due.process_by(queue, queue.now_ms)
 end
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, ended })

@@ -152,7 +152,7 @@ local function store(message, present)
       redis.call("HSET", queue.messages, Record.journal_field .. stored_id, message.journal)
     end
     redis.call("ZADD", queue.seen, now_ms + remembered_ms, message.id)
-    Due.wake_owner_by(queue, now_ms + remembered_ms)
+    Due.process_by(queue, now_ms + remembered_ms)
   end
 end
 

@@ -151,7 +151,7 @@ for index = 0, count - 1 do
   end
 end
 if has_timed_out then
-  Due.wake_owner_by(queue, now_ms)
+  Due.process_by(queue, now_ms)
 end
 
 -- Requeue the collected messages.

@@ -145,13 +145,13 @@ if closes then
   local waiting_member = Record.ordering_member(field, 0, then_id)
   Store.message(queue, then_id, "0", data, Options.named(options[count]), count, true)
   redis.call("ZADD", queue.ordering_queue, 0, waiting_member)
-  redis.call("HSET", queue.messages, Record.place_field .. then_id, waiting_member)
+  redis.call("HSET", queue.messages, Record.member_field .. then_id, waiting_member)
   redis.call("ZREM", queue.expiring, field)
   batch.then_id = then_id
 else
   local expires_at = queue.now_ms + ARGV.open_ms
   redis.call("ZADD", queue.expiring, expires_at, field)
-  Due.wake_owner_by(queue, expires_at)
+  Due.process_by(queue, expires_at)
 end
 Batches.save(queue, name, batch)
 WaitingConsumers.wake(queue)

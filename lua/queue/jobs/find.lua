@@ -28,7 +28,7 @@ local SharedPayloads = require("queue.lib.storage.shared_payloads")
 local id, scan_max = ARGV.id, 1000
 local unknown = -1 -- the value of `ahead` when it is not known
 local record, delivered, reason, waiting_member =
-  unpack(redis.call("HMGET", KEYS.messages, id, Record.delivery_field .. id, Record.reason_field .. id, Record.place_field .. id))
+  unpack(redis.call("HMGET", KEYS.messages, id, Record.delivery_field .. id, Record.reason_field .. id, Record.member_field .. id))
 if not record then
   local settings = redis.call("GET", KEYS.settings)
   local config = Queue.with_settings({}, settings).config
@@ -92,7 +92,7 @@ local config = Queue.with_settings({}, redis.call("GET", KEYS.settings)).config
 local keep_ms = job and cmsgpack.unpack(job).keep_ms or config.keep_finished_ms or 0
 local awaited_id, awaited_topic
 -- A cleanup that has not begun waits for the same job as the failed job that released it.
-local job_id = waiting_member and Chain.owner(waiting_member) or id
+local job_id = waiting_member and Chain.job_id_of(waiting_member) or id
 if redis.call("HEXISTS", KEYS.messages, Record.chain_field .. job_id) == 1 then
   awaited_id, awaited_topic = WindDown.awaited_job({ messages = KEYS.messages }, job_id)
 end

@@ -22,7 +22,7 @@ local Idempotency = require("lib.idempotency")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Coalescing = require("queue.lib.publishing.coalescing")
 local FanOut = require("queue.lib.publishing.fan_out")
-local LentPlaces = require("queue.lib.publishing.lent_places")
+local LentRoom = require("queue.lib.publishing.lent_room")
 local MessageList = require("queue.lib.publishing.message_list")
 local Options = require("queue.lib.publishing.options")
 local Due = require("queue.lib.storage.due")
@@ -41,7 +41,7 @@ if queue.config.subscriptions then
 end
 queue.reserves = ARGV.reserves == "1"
 if ARGV.lender ~= "" then
-  LentPlaces.allow_borrowing(queue, ARGV.lender)
+  LentRoom.allow_borrowing(queue, ARGV.lender)
 end
 local messages, option_lists = cmsgpack.unpack(ARGV.batch), cmsgpack.unpack(ARGV.options)
 local refusal, results = Coalescing.publish(queue, messages, option_lists)
@@ -55,10 +55,10 @@ local function postpone(id, key, due_at)
   if due_at <= math.max(queue.now_ms, tonumber(redis.call("ZSCORE", queue.delayed, id) or 0)) then
     return
   end
-  local member, is_held_back = unpack(redis.call("HMGET", queue.messages, Record.place_field .. id, Record.reason_field .. id))
+  local member, is_held_back = unpack(redis.call("HMGET", queue.messages, Record.member_field .. id, Record.reason_field .. id))
   if member then
     redis.call("ZREM", queue.ordering_queue, member)
-    redis.call("HDEL", queue.messages, Record.place_field .. id)
+    redis.call("HDEL", queue.messages, Record.member_field .. id)
   elseif is_held_back or not redis.call("ZSCORE", queue.delayed, id) then
     -- The message is ready or held back by a rate limit, so it holds a slot of its ordering key. Passing the slot on reads the
     -- next message's record. If this call has already read too many bytes, the message is not postponed.
@@ -72,7 +72,7 @@ local function postpone(id, key, due_at)
     Message.release_key_slot(queue, key)
   end
   redis.call("ZADD", queue.delayed, due_at, id)
-  Due.wake_owner_by(queue, due_at)
+  Due.process_by(queue, due_at)
 end
 
 local reply = { OK }

@@ -12,7 +12,7 @@
 --   is_fresh?: 1 = the caller read the subscriptions after the publish began, so newer and removed ones are skipped;
 --     empty = the caller must name exactly the current subscriptions
 --   reserves?: as in queue.publish
---   lender?: id of a job that waits for the publisher, and lends it room in a full topic (see queue/lib/publishing/lent_places)
+--   lender?: id of a job that waits for the publisher, and lends it room in a full topic (see queue/lib/publishing/lent_room)
 -- Replies:
 --   OK stored[]: for each message, 1 if any queue stored it. Otherwise its id is a duplicate, and the value is as in
 --     queue.publish
@@ -24,7 +24,7 @@
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local FanOut = require("queue.lib.publishing.fan_out")
-local LentPlaces = require("queue.lib.publishing.lent_places")
+local LentRoom = require("queue.lib.publishing.lent_room")
 local MessageList = require("queue.lib.publishing.message_list")
 local Options = require("queue.lib.publishing.options")
 local Message = require("queue.lib.storage.message")
@@ -47,7 +47,7 @@ local messages = ARGV.batch ~= "" and cmsgpack.unpack(ARGV.batch) or { ARGV.id, 
 local count, present = #messages / MessageList.stride, {}
 if ARGV.lender ~= "" then
   for _, queue in ipairs(queues) do
-    LentPlaces.allow_borrowing(queue, ARGV.lender)
+    LentRoom.allow_borrowing(queue, ARGV.lender)
   end
 end
 -- Check that every queue has room. `excess` says how many old messages each queue must drop first, and `present` collects the

@@ -171,7 +171,7 @@ local function wake_unfinished_job()
   -- A delayed job that has a reason field is held back by a rate limit. It is left alone, and becomes ready when the rate
   -- allows.
   if not reason and redis.call("ZADD", queue.delayed, "XX", "CH", queue.now_ms, id) == 1 then
-    Due.wake_owner_by(queue, queue.now_ms)
+    Due.process_by(queue, queue.now_ms)
   end
 end
 

@@ -93,7 +93,7 @@ JournalPages.save(journal)
 if is_awaited and not reason then
   local is_rescheduled = redis.call("ZADD", queue.delayed, "XX", "CH", now_ms, id) == 1
   if is_rescheduled then
-    Due.wake_owner_by(queue, now_ms)
+    Due.process_by(queue, now_ms)
   end
 end
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, "stored" })

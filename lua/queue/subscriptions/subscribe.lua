@@ -51,7 +51,7 @@ config.subscriptions, config.paused_in, config.paused_out = nil, nil, nil
 config.subscription = true
 if ARGV.idle_ms ~= "" then
   config.idle_ms, config.subscribed_ms = tonumber(ARGV.idle_ms), now_ms
-  Due.wake_owner_by({ due = KEYS.due, ready = KEYS.ready }, now_ms + config.idle_ms)
+  Due.process_by({ due = KEYS.due, ready = KEYS.ready }, now_ms + config.idle_ms)
 end
 redis.call("SET", KEYS.settings, cmsgpack.pack(config))
 -- Register the topic and the subscription in `due`, where queue.topics finds them. The score +inf means that no work is due.

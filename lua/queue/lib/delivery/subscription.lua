@@ -43,7 +43,7 @@ function Subscription.leave_topic(topic, name, settings, own, now_ms)
   config.subscriptions = #names > 0 and names or nil
   redis.call("SET", topic.settings, cmsgpack.pack(config))
   -- The partition owner deletes the topic if it is now empty.
-  Due.wake_owner_by(topic, now_ms)
+  Due.process_by(topic, now_ms)
 end
 
 return Subscription

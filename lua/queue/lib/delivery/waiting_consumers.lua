@@ -39,7 +39,7 @@ end
 function WaitingConsumers.schedule_wake_for_rate(queue)
   local at = Queue.rate_permits_at(queue)
   if at < math.huge then
-    Due.wake_owner_by(queue, at)
+    Due.process_by(queue, at)
   end
 end
 
@@ -66,7 +66,7 @@ function WaitingConsumers.wake(queue)
     end
   end
   if woken > 0 then
-    Due.wake_owner_by(queue, now_ms + wake_ms)
+    Due.process_by(queue, now_ms + wake_ms)
   else
     WaitingConsumers.schedule_wake_for_rate(queue)
   end
@@ -98,7 +98,7 @@ function WaitingConsumers.settle(queue, consumer_id, session_ms, has_taken)
     redis.call("ZADD", queue.waiting_consumers, (last or middle_position) + 1, consumer_id)
   end
   redis.call("PEXPIRE", queue.waiting_consumers, wait_ms_max)
-  Due.wake_owner_by(queue, math.min(queue.now_ms + wait_ms_max, Queue.rate_permits_at(queue)))
+  Due.process_by(queue, math.min(queue.now_ms + wait_ms_max, Queue.rate_permits_at(queue)))
 end
 
 return WaitingConsumers

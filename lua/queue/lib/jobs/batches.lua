@@ -24,7 +24,7 @@ function Batches.save(queue, name, batch)
     return
   end
   redis.call("ZADD", queue.expiring, queue.now_ms + Limits.batch_known_ms, field)
-  Due.wake_owner_by(queue, queue.now_ms + Limits.batch_known_ms)
+  Due.process_by(queue, queue.now_ms + Limits.batch_known_ms)
   -- The follow-up waits in `ordering_queue`, with the batch's field name as its ordering key. If it is not there, it was removed,
   -- and its id may now belong to another message.
   local member = Record.ordering_member(field, 0, id)
@@ -32,7 +32,7 @@ function Batches.save(queue, name, batch)
     local record = Headers.with_batch_counts(ReadBudget.read_record(queue, id), batch.total, batch.failed)
     local priority, _, key = Record.attributes_of(record)
     redis.call("HSET", messages, id, record)
-    redis.call("HDEL", messages, Record.place_field .. id)
+    redis.call("HDEL", messages, Record.member_field .. id)
     if Message.acquire_key_slot(queue, id, key) then
       Message.make_ready_from_now(queue, id, priority)
     end

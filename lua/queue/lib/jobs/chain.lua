@@ -21,7 +21,7 @@ function Chain.acquire_slots(queue, id, key, cleanup_of, resumes)
   if chain and redis.call("HEXISTS", queue.messages, chain) == 1 then
     local member = Record.ordering_member(chain, redis.call("HINCRBY", queue.flow, Flow.sequence_field, 1), id)
     redis.call("ZADD", queue.ordering_queue, 0, member)
-    redis.call("HSET", queue.messages, Record.place_field .. id, member)
+    redis.call("HSET", queue.messages, Record.member_field .. id, member)
     return false
   elseif cleanup_of then
     redis.call("HSET", queue.messages, chain, id)
@@ -55,7 +55,7 @@ function Chain.advance(queue, id, job_id)
     id = Record.ordering_member_id(member)
     local priority, _, key = Record.attributes_of(ReadBudget.read_record(queue, id))
     redis.call("ZREM", queue.ordering_queue, member)
-    redis.call("HDEL", messages, Record.place_field .. id)
+    redis.call("HDEL", messages, Record.member_field .. id)
     if Chain.acquire_slots(queue, id, key, id ~= job_id and job_id) then
       Message.make_ready_from_now(queue, id, priority)
     end
@@ -78,7 +78,7 @@ function Chain.is_unsettled(messages, id)
 end
 
 -- Returns the id of the job in whose chain a member of `ordering_queue` waits, or false if the member is not in a chain.
-function Chain.owner(member)
+function Chain.job_id_of(member)
   return string.sub(member, 1, 1) == Record.chain_field and string.sub(Record.ordering_member_key(member), 2)
 end
 

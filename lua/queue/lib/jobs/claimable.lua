@@ -98,7 +98,7 @@ local function is_ready_or_claimed(queue, id)
     return redis.call("HEXISTS", queue.messages, Record.reason_field .. id) == 1
   end
   local is_elsewhere = redis.call("ZSCORE", queue.inflight, id) or Job.is_finished(queue.messages, id)
-  return not is_elsewhere and redis.call("HEXISTS", queue.messages, Record.place_field .. id) == 0
+  return not is_elsewhere and redis.call("HEXISTS", queue.messages, Record.member_field .. id) == 0
 end
 
 -- Selects among the given ids. Returns a table with the `letters`, and the number of ids left `unexamined` when the read budget

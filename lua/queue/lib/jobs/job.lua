@@ -121,7 +121,7 @@ function Job.finish(queue, id, how, key, result)
   redis.call("HDEL", messages, Record.reserve_field .. id)
   JobRecord.mark_finished(messages, id, job, how, now_ms, result or "")
   if how == "cancelled" or how == "expired" then
-    redis.call("HDEL", messages, Record.reason_field .. id, Record.place_field .. id, Record.traceback_field .. id)
+    redis.call("HDEL", messages, Record.reason_field .. id, Record.member_field .. id, Record.traceback_field .. id)
   end
   -- The time is rounded up to a whole second, so that a busy queue deletes many jobs at once and is not constantly due.
   local until_ms = math.ceil((now_ms + keep_ms) / 1000) * 1000
@@ -129,7 +129,7 @@ function Job.finish(queue, id, how, key, result)
   if queue.kept_until ~= until_ms then
     queue.kept_until = until_ms
     queue.kept_score = string.format("%.0f", Scores.finished_band + until_ms)
-    Due.wake_owner_by(queue, until_ms)
+    Due.process_by(queue, until_ms)
   end
   redis.call("ZADD", queue.expiring, queue.kept_score, id)
   return true, key

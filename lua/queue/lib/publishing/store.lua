@@ -116,7 +116,7 @@ function Store.admit(queue, count, id_of, present, leaving)
     return nil, math.min(excess, new + extra_drops_max)
   elseif new > config.max_length then
     return { BATCH_TOO_LARGE, config.max_length }
-  elseif queue.borrow and queue.borrow(count, id_of(1), excess) then -- see queue/lib/publishing/lent_places
+  elseif queue.borrow and queue.borrow(count, id_of(1), excess) then -- see queue/lib/publishing/lent_room
     return nil, 0
   end
   return { TOPIC_FULL, length }
@@ -165,7 +165,7 @@ function Store.drop_oldest(queue, excess)
   end
   if dropped < excess then
     -- The partition owner clears the remaining ids of removed messages from the head of the list.
-    Due.wake_owner_by(queue, queue.now_ms)
+    Due.process_by(queue, queue.now_ms)
   end
 end
 
@@ -179,7 +179,7 @@ local function delay(queue, id, delay_ms, at)
     return false
   end
   redis.call("ZADD", queue.delayed, due_at + at / Scores.due_positions_per_ms, id)
-  Due.wake_owner_by(queue, due_at)
+  Due.process_by(queue, due_at)
   return true
 end
 
@@ -214,11 +214,11 @@ function Store.message(queue, id, delay_ms, data, options, at, is_held)
   end
   if dedup_ms then
     redis.call("ZADD", queue.seen, now_ms + dedup_ms, id)
-    Due.wake_owner_by(queue, now_ms + dedup_ms)
+    Due.process_by(queue, now_ms + dedup_ms)
   end
   if expires_at > 0 then
     redis.call("ZADD", queue.expiring, expires_at + at / Scores.due_positions_per_ms, id)
-    Due.wake_owner_by(queue, expires_at)
+    Due.process_by(queue, expires_at)
   end
   if options.keep_ms or options.batch then
     Queue.mark_jobs(queue)

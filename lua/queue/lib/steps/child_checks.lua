@@ -39,7 +39,7 @@ end
 
 function ChildChecks.schedule(queue, check, at)
   redis.call("ZADD", queue.expiring, Scores.check_band + at, check)
-  Due.wake_owner_by(queue, at)
+  Due.process_by(queue, at)
 end
 
 -- Returns the time of the next periodic check for children that started at `since_ms`. The interval grows with their age.

@@ -34,7 +34,7 @@ function Due.set_time(queue, at, known)
 end
 
 -- Like Due.set_time, for a caller that has not read the queue's score.
-function Due.wake_owner_by(queue, at)
+function Due.process_by(queue, at)
   Due.set_time(queue, at, redis.call("ZSCORE", queue.due, queue.ready))
 end
 

@@ -79,7 +79,7 @@ local function hold_back(queue, id, key, until_ms)
   end
   redis.call("HSET", queue.messages, Record.reason_field .. id, Record.with_claim("", math.ceil(due_at)))
   redis.call("ZADD", queue.delayed, due_at, id)
-  Due.wake_owner_by(queue, math.ceil(due_at))
+  Due.process_by(queue, math.ceil(due_at))
 end
 
 -- Applies `key_rate` to a message that is about to be delivered. If its ordering key is over the limit, holds the message back
@@ -95,7 +95,7 @@ function Rate.hold_back_or_count(queue, id, key)
   local log, expires_at = SlidingWindow.admit(window, 1)
   redis.call("HSET", queue.flow, field, log)
   redis.call("ZADD", queue.seen, expires_at, field)
-  Due.wake_owner_by(queue, expires_at)
+  Due.process_by(queue, expires_at)
   return false
 end
 

@@ -59,7 +59,7 @@ if ARGV.wakes == "1" then
   -- allows.
   local is_held_back = redis.call("HEXISTS", queue.messages, Record.reason_field .. id) == 1
   if not is_held_back and redis.call("ZADD", queue.delayed, "XX", "CH", now_ms, id) == 1 then
-    Due.wake_owner_by(queue, now_ms)
+    Due.process_by(queue, now_ms)
   end
 end
 return { OK, "waiting" }

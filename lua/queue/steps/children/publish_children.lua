@@ -28,7 +28,7 @@
 -- counts those that are published (see queue/lib/steps/children). A repeated call skips them.
 local Limits = require("limits")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
-local LentPlaces = require("queue.lib.publishing.lent_places")
+local LentRoom = require("queue.lib.publishing.lent_room")
 local MessageList = require("queue.lib.publishing.message_list")
 local Options = require("queue.lib.publishing.options")
 local Store = require("queue.lib.publishing.store")
@@ -60,12 +60,12 @@ local function id_of(number)
 end
 
 if ARGV.lender ~= "" then
-  LentPlaces.allow_borrowing(queue, ARGV.lender)
+  LentRoom.allow_borrowing(queue, ARGV.lender)
 end
 local parent_queue, parent_id = Children.parse_parent(ARGV.parent)
 local refusal, excess = Store.admit(queue, count, id_of, {})
 local is_full = refusal and refusal[1] == TOPIC_FULL
-if is_full and parent_queue == ARGV.topic_name and LentPlaces.borrow_place(queue, parent_id, id_of(1)) then
+if is_full and parent_queue == ARGV.topic_name and LentRoom.borrow(queue, parent_id, id_of(1)) then
   refusal, excess = nil, 0
 end
 if refusal then

@@ -51,5 +51,5 @@ for index = tonumber(ARGV.first), math.min(ARGV.last, ARGV.first + Limits.jobs_a
     end
   end
 end
-Due.wake_owner_by(queue, queue.now_ms)
+Due.process_by(queue, queue.now_ms)
 return reply

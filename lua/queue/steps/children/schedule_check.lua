@@ -51,7 +51,7 @@ local function schedule_next_check()
   else
     batch.check = nil
     redis.call("ZADD", queue.expiring, now_ms + released_batch_keep_ms, field)
-    Due.wake_owner_by(queue, now_ms + released_batch_keep_ms)
+    Due.process_by(queue, now_ms + released_batch_keep_ms)
   end
   redis.call("HSET", queue.messages, field, cmsgpack.pack(batch))
 end

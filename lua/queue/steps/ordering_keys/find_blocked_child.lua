@@ -32,7 +32,7 @@ end
 local next_offset = math.min(ARGV.offset + page_max, batch.positions)
 for index = tonumber(ARGV.offset), next_offset - 1 do
   local id = Children.child_id(ARGV.stem, index)
-  local waiting_member = redis.call("HGET", KEYS.messages, Record.place_field .. id)
+  local waiting_member = redis.call("HGET", KEYS.messages, Record.member_field .. id)
   local key = waiting_member and Record.ordering_member_key(waiting_member)
   local holder = key and redis.call("HGET", KEYS.messages, Record.key_holder_field .. key)
   if holder and string.sub(holder, 1, ChildChecks.stem_bytes) ~= ARGV.stem then

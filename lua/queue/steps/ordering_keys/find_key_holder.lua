@@ -13,7 +13,7 @@
 -- queue.children records which parent holds each ordering key.
 local Record = require("queue.lib.storage.record")
 
-local waiting_member = redis.call("HGET", KEYS.messages, Record.place_field .. ARGV.id)
+local waiting_member = redis.call("HGET", KEYS.messages, Record.member_field .. ARGV.id)
 local key = waiting_member and Record.ordering_member_key(waiting_member)
 local holder = key and redis.call("HGET", KEYS.messages, Record.key_holder_field .. key)
 if not holder then

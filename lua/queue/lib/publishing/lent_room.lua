@@ -6,7 +6,7 @@ local WindDown = require("queue.lib.jobs.wind_down")
 local JobRecord = require("queue.lib.storage.job_record")
 local Message = require("queue.lib.storage.message")
 
-local LentPlaces = {}
+local LentRoom = {}
 
 -- Returns whether a message counts towards max_length.
 local function takes_room(queue, id)
@@ -20,7 +20,7 @@ end
 
 -- Tries to lend the lender's room to the message `id`, and returns whether it did. Only one unfinished message can borrow it at a
 -- time. If the lender has ended, its job record may be gone, so its wind-down records the loan (see queue/lib/jobs/wind_down).
-function LentPlaces.borrow_place(queue, lender_id, id)
+function LentRoom.borrow(queue, lender_id, id)
   local wind_down, job = WindDown.read(queue, lender_id), JobRecord.read(queue.messages, lender_id)
   local lent_to = (wind_down or job).lent_to
   if not (wind_down or job.children) or lent_to and takes_room(queue, lent_to) then
@@ -41,12 +41,12 @@ end
 
 -- Lets Store.admit exceed max_length for the messages that a cleanup publishes while the lender waits for it. One message can
 -- borrow the lender's room, and further messages borrow that of other waiting parents.
-function LentPlaces.allow_borrowing(queue, lender_id)
+function LentRoom.allow_borrowing(queue, lender_id)
   if is_waiting_ancestor(queue, lender_id) then
     queue.borrow = function(count, first_id, excess)
-      return count == 1 and LentPlaces.borrow_place(queue, lender_id, first_id) or excess <= room_of_waiting_parents(queue)
+      return count == 1 and LentRoom.borrow(queue, lender_id, first_id) or excess <= room_of_waiting_parents(queue)
     end
   end
 end
 
-return LentPlaces
+return LentRoom
