@@ -15510,8 +15510,8 @@ components:
           type: string
           maxLength: 512
           minLength: 1
-          description: 'Id of the cleanup or child job that publishes. Give it after `topic_full`: an ancestor in `topic`
-            that waits for the cleanup then lends its place.'
+          description: Id of the cleanup or child job that publishes. Send it when you retry after `topic_full`. If an ancestor
+            job in `topic` is waiting for the cleanup, the message may then use that job's share of `max_length`.
       additionalProperties: false
     PurgeRequest:
       type: object

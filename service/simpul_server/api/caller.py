@@ -14,7 +14,7 @@ from simpul_server.runtime import background
 
 Result = TypeVar("Result")
 WaitKind = Literal["requests", "heartbeats"]
-"""The quota of waiting requests applies to each kind by itself, so a worker's heartbeat never blocks its consume."""
+"""The kinds of waiting requests. A tenant's quota counts each separately, so heartbeats cannot block consumes."""
 
 ROLLBACK_S_MAX = 1.0
 """How many seconds a stopping node waits for the rollbacks of disconnected callers."""
@@ -22,7 +22,7 @@ UNCOUNTED = nullcontext()
 
 
 class Caller:
-    """A caller that never disconnects before its response. A `RemoteCaller` may."""
+    """The base class of callers, which has no quota and never disconnects. `RemoteCaller` adds both."""
 
     __slots__ = ()
     access: Access = ANYBODY
@@ -45,8 +45,10 @@ class Caller:
         return True
 
     async def while_connected(self, waiting: Coroutine[Any, Any, Result]) -> Result:
-        """Run a coroutine, and cancel it if the caller disconnects or its key becomes invalid. Then raises CallerGone,
-        KeyUnknown or KeyExpired."""
+        """Run a coroutine, and cancel it if the caller disconnects or its API key becomes invalid.
+
+        Raises CallerGone, KeyUnknown or KeyExpired in those cases.
+        """
         return await waiting
 
     def on_response_lost(self, rollback: Callable[[], None]) -> None:
@@ -59,7 +61,7 @@ PRESENT = Caller()
 
 
 class Rollbacks:
-    """Background tasks that continue after their caller has disconnected."""
+    """Runs rollbacks as background tasks, so that they continue after their request has ended."""
 
     def __init__(self) -> None:
         self._tasks: set[asyncio.Task[object]] = set()

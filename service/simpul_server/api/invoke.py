@@ -41,13 +41,13 @@ class Guards(NamedTuple):
 
     quotas: Quotas
     refusals: RefusalPace
-    """Limits the rate of refusals for requests that lack a key or a scope."""
+    """Limits the rate of refusals for requests that lack a valid API key or a scope."""
     audit_log: AuditLog
     traffic: Traffic
 
 
 class BoundOperation:
-    """An operation or a read, with the services of one node."""
+    """An operation (POST) or a read (GET), bound to the services of one node."""
 
     def __init__(self, declared: Operation | Read, services: Services) -> None:
         self.path, needs = declared.path, declared.needs
@@ -62,7 +62,7 @@ class BoundOperation:
         self.needs_key = bool(needs)
         self.is_audited = any(isinstance(need, Need) and need.verb in AUDITED for need in needs)
         self.is_for_clients = self.needs_key and not self.is_audited and Need("cluster:read") not in needs
-        """Whether programs use it, as opposed to operators and their tools."""
+        """Whether applications call this endpoint, as opposed to operators and their tools."""
         forms: list[Declared] = [declared]
         if isinstance(declared, Operation) and declared.variant:
             forms.append(declared.variant)
@@ -72,14 +72,14 @@ class BoundOperation:
             self.performs[combined.request] = partial(self._perform_combined, combined, combined.bind(services))
             self.checks[combined.request] = check_of(combined.needs)
         self.takes_request_id = "request_id" in declared.request.__struct_fields__
-        # Monitoring does not count itself, and a stream has no end to measure.
+        # The request metrics leave out monitoring reads, and event streams, which have no latency to measure.
         is_counted = isinstance(declared, Operation) or (self.is_for_clients and declared.reply is not EventStream)
         self.in_flight_step = int(is_counted)
         self.responses = self.traffic.responses[self.path] if is_counted else defaultdict[int, int](int)
         self.latency = self.traffic.latency[self.path] if is_counted else LatencyHistogram()
 
     async def perform_audited(self, perform: Perform, request: Any, caller: Any) -> Any:
-        """Perform an action, and record it unless it is certain that nothing was changed."""
+        """Perform a request, and record it in the audit log unless it certainly changed nothing."""
         record = partial(self.guards.audit_log.performed, caller.access.key_id, caller.address, self.path)
         try:
             reply = await perform(request, caller)
@@ -91,16 +91,17 @@ class BoundOperation:
         return reply
 
     async def _perform_combined(self, form: CombinedForm, perform: Perform, request: Any, caller: Any) -> Any:
-        """Perform combined calls. `invoke` counts one of them for the quota and the metrics, and this the others.
+        """Perform a request that combines several calls, and count each call for the quota and the metrics.
 
-        A refusal counts once, because the client then sends each call by itself.
+        `invoke` counts the first call, and this method counts the others. A refusal appears only once in the metrics,
+        because the client then sends each call separately.
         """
         others = len(getattr(request, form.field)) - 1
         if (use := caller.tenant_use) is not None and use.requests_per_s:
             for _ in range(others):
                 if use.requests_per_s and (admission := use.admit(caller, "quota")):
                     await admission
-            caller.authenticate(self.path, needs_key=self.needs_key)  # the key may have been revoked meanwhile
+            caller.authenticate(self.path, needs_key=self.needs_key)  # the API key may have been revoked meanwhile
         started_s = perf_counter()
         self.traffic.in_flight += others
         try:
@@ -119,7 +120,7 @@ class BoundOperation:
         self.latency.observe_several(perf_counter() - started_s, responses)
 
     def note_refusal(self, error: Exception, caller: RemoteCaller) -> SimpulError:
-        """Count and record an error. Returns the refusal for the caller."""
+        """Count an error in the metrics, audit it if access was denied, and return it as a SimpulError."""
         refusal = error if isinstance(error, SimpulError) else internal_error(error, self.path)
         self.responses[refusal.status] += 1
         self.traffic.limits_met.count_error(refusal)
@@ -131,26 +132,27 @@ class BoundOperation:
 
 
 async def invoke(operation: BoundOperation, request: Request, caller: RemoteCaller) -> Any:  # noqa: PLR0912 - hot path
-    """Perform a request, and return its reply. Raises CallerGone, and a SimpulError for every other failure.
+    """Perform a request, and return its result. Raises CallerGone, and a SimpulError for every other failure.
 
-    The request is decoded only when its key is accepted and the rate limit admits it, so a flood costs the node little.
-    The current task must have its own copy of `operation.context`, or have set the same variables.
+    The request is decoded only after its API key is accepted and the rate limit admits it, so a flood costs the node
+    little. The current task must have its own copy of `operation.context`, or have set the same variables.
     """
     traffic, memory = operation.traffic, operation.memory
-    started_s = 0.0  # until the request is admitted
+    started_s = 0.0  # stays 0 for a request that is never admitted, whose latency is not measured
     try:
         access = caller.authenticate(operation.path, needs_key=operation.needs_key)
         if access.tenant and operation.path not in PROBES:
             use = caller.tenant_use = operation.guards.quotas.of(access.tenant)
             if use.requests_per_s and (admission := use.admit(caller, operation.pace_of(request))):
                 await admission
-                # The key may have been revoked while the request waited.
+                # The API key may have been revoked while the request waited.
                 access = caller.authenticate(operation.path, needs_key=operation.needs_key)
         started_s = perf_counter()
         traffic.in_flight += operation.in_flight_step
         try:
             if memory.refused_from and (request.is_in_step or len(request.body) <= memory.exempt_bytes):
-                # The job of a step holds memory, and frees that only after the write.
+                # These requests pass even when new work is refused for lack of memory. A job whose step makes a write
+                # can finish, and free its own memory, only after that write.
                 REFUSED_FROM.set(Level.OVERDRAWN if request.is_in_step else None)
             decoded = await request.decode()
             special_case = memory.special_case
@@ -193,9 +195,7 @@ async def admit_other(guards: Guards, caller: RemoteCaller) -> None:
 
 
 async def _perform_with_own_id(perform: Perform, client_name: str, request: Any, caller: Caller) -> Any:
-    """Performs an operation with a request id that is unique to the client. So two clients may use the same id without
-    getting each other's outcome.
-    """
+    """Perform an operation with the request id scoped to its client, so that two clients may use the same id."""
     given = request.request_id
     request.request_id = request_id_of(client_name, given)
     try:
@@ -207,7 +207,7 @@ async def _perform_with_own_id(perform: Perform, client_name: str, request: Any,
 
 
 def internal_error(error: Exception, where: str) -> InternalError:
-    """The refusal for an unexpected error. The caller gets a reference, and the log has all details."""
+    """Log an unexpected exception, and return an error that has only a reference to that log entry."""
     reference = system_calls.token(6)
     log.error("internal error %s in %s", reference, where, exc_info=error)
     return InternalError(reference=reference)

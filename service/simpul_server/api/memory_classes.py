@@ -1,9 +1,10 @@
-"""Who gives way when Redis runs short of memory: the cache first, then new work. Work that has begun can always finish.
+"""Memory classes, which say what happens to a request when Redis runs short of memory.
 
-Each operation names its class in its decorator, and everything else follows from that:
+Cache values are evicted first, and then new work is refused. Work that has begun can always finish. Each operation
+names its class in its decorator, and everything else follows from that:
 
-* `invoke` puts the level of a request's class into REFUSED_FROM. The node refuses by nothing else.
-* Above `maxmemory`, Redis decides. tests/lua/memory_rules.py checks the scripts against the classes.
+* `invoke` sets REFUSED_FROM to the level from which the request's class is refused, and the store checks only that.
+* Above `maxmemory`, Redis itself refuses scripts. tests/lua/memory_rules.py checks the scripts against the classes.
 * The table in docs/reference/memory.md is generated.
 """
 
@@ -29,7 +30,7 @@ class Level(IntEnum):
     FULL = 4
     """At `maxmemory`, where Redis itself refuses a script whose first write needs memory."""
     OVERDRAWN = 5
-    """No measurement reports this. The writes of steps reach it when the `Overdraft` has no credit left."""
+    """A level that is never measured. It marks the writes of steps, which pass until `Overdraft` has no credit left."""
 
 
 POINTS_ABOVE_LIMIT = {Level.LIMIT: 0, Level.SHORT: 5, Level.CRITICAL: 10}
@@ -50,8 +51,10 @@ class SpecialCase(NamedTuple):
     """Which requests these are, for the manual."""
     memory: "MemoryClass"
     applies: Callable[[Any], bool] | None
-    """The condition, given the decoded request. None if it depends on stored data. Then the operation itself calls its
-    script without `needs_memory`."""
+    """Tests whether a decoded request is such a case.
+
+    It is None if that depends on stored data. The operation itself then calls its script without `needs_memory`.
+    """
 
 
 @dataclass(frozen=True)
@@ -62,9 +65,9 @@ class MemoryClass:
     refused_from: Level | None = None
     """The level from which a node refuses the calls that store the request's data (`Script.needs_memory`)."""
     exempt_bytes: int = 0
-    """A request of up to this size is work that has begun."""
+    """A request body of up to this size is never refused, because it counts as work that has begun."""
     passes_above_maxmemory: bool = False
-    """Whether Redis must run its scripts there (lua/lib/memory.lua). Otherwise Redis must be able to refuse them."""
+    """Whether the scripts must run even above `maxmemory` (lua/lib/memory.lua), where Redis refuses all others."""
     special_case: SpecialCase | None = None
 
     def unless(
@@ -76,7 +79,7 @@ class MemoryClass:
 CACHE = MemoryClass("cache", "never refused: values are evicted, then writes are skipped and fills get no lease")
 NEW_WORK = MemoryClass("new work", "refused from {limit} %, but only if eviction cannot make room", Level.LIMIT)
 LONG_LEASE = MemoryClass("long lease", "refused from `SIMPUL_LEASE_MEMORY_PERCENT`, by default 95 %", Level.LIMIT)
-"""Its level is that of a second limit, which lock/holds/claim.py applies once for all calls of a request."""
+"""The class of long leases. They have a separate memory limit, which lock/holds/claim.py checks once per request."""
 FOLLOW_UP = MemoryClass(
     "follow-up",
     f"refused from {{critical}} %, but only if the request has more than {SMALL_REQUEST_BYTES_MAX // 1024} KiB",
@@ -94,4 +97,7 @@ STORES_NOTHING = MemoryClass("stores nothing", "always passes")
 ALL = (CACHE, NEW_WORK, LONG_LEASE, FOLLOW_UP, ADMINISTRATION, BEGUN, ENDING, STORES_NOTHING)
 
 REFUSED_FROM: ContextVar[Level | None] = ContextVar("refused_from", default=Level.LIMIT)
-"""That level for the present request. What a node stores by itself, such as the tick of a schedule, is new work."""
+"""The level from which the current request's writes are refused, or None if they always pass.
+
+The default treats the node's own writes, such as the tick of a schedule, as new work.
+"""

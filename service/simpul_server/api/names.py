@@ -1,4 +1,7 @@
-"""Names: 1-512 bytes of UTF-8 without control characters, so that they can be part of keys and logs."""
+"""Validates names, and builds the identity by which a retried request is recognized.
+
+A name has 1-512 bytes of UTF-8 without control characters, so that it can be part of Redis keys and log lines.
+"""
 
 import re
 from collections.abc import Sequence
@@ -33,7 +36,7 @@ _CONTROL = re.compile("[\x00-\x1f\x7f-\x9f]")
 
 
 def encode_name(field: str, name: str) -> bytes:
-    """The name in the form for keys. Raises FieldInvalid with the name of the field."""
+    """Validate a name, and encode it for use in Redis keys. Raises FieldInvalid with the name of the field."""
     try:
         encoded = name.encode()
     except UnicodeEncodeError:
@@ -46,7 +49,7 @@ def encode_name(field: str, name: str) -> bytes:
 
 
 def encode_names(field: str, names: Sequence[str]) -> list[bytes]:
-    """Several names in the form for keys. Raises FieldInvalid with the name of the item."""
+    """Like `encode_name`, for a list of names. The error includes the position of the invalid name."""
     return [
         name.encode()
         # A fast check that is enough for most names.
@@ -57,45 +60,49 @@ def encode_names(field: str, names: Sequence[str]) -> list[bytes]:
 
 
 class RequestIdentity:
-    """How a repeated request is recognized: the key of its outcome, and a fingerprint of the request."""
+    """What a script needs to recognize a retried request.
+
+    The script stores its reply, the outcome, under a Redis key that ends with `key_suffix`, the request id.
+    `fingerprint` is a hash of the request, which distinguishes a retry from a different request with the same id.
+    """
 
     __slots__ = ("fingerprint", "keep_ms", "key_suffix")
 
     def __init__(self, key_suffix: bytes = b"", fingerprint: bytes = b"", keep_ms: int = 0) -> None:
-        """`keep_ms`: how long the outcome is kept; 0: the usual time."""
+        """`keep_ms` is how long Redis keeps the outcome, or 0 for the node's default."""
         self.key_suffix = key_suffix
         self.fingerprint = fingerprint
         self.keep_ms = keep_ms
 
 
 NOT_REPEATED = RequestIdentity()
-"""For requests without a request id."""
+"""The identity of a request without a request id. No outcome is stored for it."""
 REQUEST_ID_TTL_MS = ContextVar("request_id_ttl_ms", default=0)
-"""How long the outcomes of the present request are kept, if its client has stated that; 0: the usual time."""
+"""How long the client of the current request wants its outcomes to be kept, or 0 for the node's default."""
 
 
 _GENERATED_ID_PREFIX = b"\x01"
-"""The prefix of ids that the node gives to requests without one. No name begins with it."""
+"""The prefix of the request ids that the node generates. No client's id can contain this control character."""
 
 
 def own_identity(keep_ms: int) -> RequestIdentity:
-    """An id for a request without one, so that a call whose response was lost can be sent again."""
+    """Generate an identity for a request without an id, so that a call whose reply was lost can be sent again."""
     token = system_calls.token().encode()
     return RequestIdentity(_GENERATED_ID_PREFIX + token, token, keep_ms)
 
 
 def request_id_of(client: str, request_id: str) -> str:
-    """The id of a client's request in a form that is unique among all clients, because different clients may use the
-    same id. Raises FieldInvalid."""
+    """Hash a request id with its client's name, because different clients may use the same id. Raises FieldInvalid."""
     named = encode_name("request_id", request_id)
     return blake2b(client.encode() + b"\0" + named, digest_size=16).hexdigest()
 
 
 def identity_of(operation: str, request: msgspec.Struct, request_id: str | None) -> RequestIdentity:
-    """Raises FieldInvalid.
+    """Return the identity of a request, or NOT_REPEATED if it has no request id. Raises FieldInvalid.
 
-    The fingerprint covers defaults, too. A field that is added to a request must default to UNSET, or a repeat of a
-    request that an earlier release handled would count as another request.
+    The fingerprint includes fields that have their default value. So a new request field must default to UNSET, which
+    is not encoded. Otherwise, the retry of a request that an earlier release handled would count as a different
+    request.
     """
     if request_id is None:
         return NOT_REPEATED

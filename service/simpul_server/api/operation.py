@@ -1,5 +1,7 @@
-"""Operations of the API. Each has a file with everything that belongs only to it: its request and reply, its refusals,
-an example, and the function that performs it. Routes, the OpenAPI document and the reference are generated from these.
+"""The decorators that declare the operations of the API.
+
+Each operation has one file with its request and response types, its errors, an example, and the function that performs
+it. The routes, the OpenAPI document and the reference are generated from these declarations.
 """
 
 import importlib
@@ -41,14 +43,14 @@ class NoFields(msgspec.Struct):
 
 @dataclass(eq=False, kw_only=True)
 class Declared:
-    """What a decorator and the function itself declare.
+    """The base class of the decorators. It takes the request and response types from the function's annotations.
 
-    The function takes services, the request if it has fields, and the caller if it needs that. The first paragraph of
-    its docstring is the summary.
+    The function's parameters are the services that it uses, then the request if it has fields, and then the caller if
+    it is needed. The first paragraph of its docstring becomes the summary in the OpenAPI document.
     """
 
     needs: Needs
-    """The permissions that the client's key must have."""
+    """The permissions that the client's API key must have."""
     package: str = field(init=False)
     summary: str = field(init=False)
     request: type[msgspec.Struct] = field(init=False)
@@ -71,7 +73,7 @@ class Declared:
         return [hints[name] for name in inspect.signature(self.function).parameters]
 
     def bind(self, services: Services) -> Perform:
-        """The function that performs the operation on one node."""
+        """Bind the function to one node's services, so that it takes only a request and a caller."""
         kinds = self._parameters
         perform = partial(self.function, *(services[kind] for kind in kinds if kind not in (self.request, Caller)))
         if self.request is NoFields:
@@ -84,7 +86,7 @@ _declared: list[Declared] = []
 
 @dataclass(eq=False)
 class Variant(Declared):
-    """The same operation in another form. A field that the usual form does not have identifies it."""
+    """A second request form of an operation, such as an acquire with `resources` instead of `resource`."""
 
     path: str
     _: KW_ONLY
@@ -95,8 +97,10 @@ class Variant(Declared):
 
 @dataclass(eq=False)
 class CombinedForm(Declared):
-    """Several concurrent calls of an operation in one request. Only our clients send it, and only while a node offers
-    it, so the API document leaves it out."""
+    """A request form that carries several concurrent calls of an operation.
+
+    Only Simpul's own clients send it, and only while a node offers it, so the OpenAPI document leaves it out.
+    """
 
     path: str
     _: KW_ONLY
@@ -126,12 +130,12 @@ class Operation(Declared):
     refusal: Mapping[str, Any] = field(default_factory=dict)
     """Extra fields of a 409 or 412, such as granted: false, kept for compatibility with clients that read them."""
     payload_field: str = "body"
-    """The field of the request with JSON of any depth."""
+    """The request field that holds arbitrary JSON. The error for a body that is nested too deeply names it."""
     examples: tuple[Example, ...] = ()
     takes_condition: bool = False
     """Whether If-Match and If-None-Match can replace `if_version`."""
     is_idempotent: bool = False
-    """Whether a repeat changes nothing more, even a late one. An operation that only reads need not say so."""
+    """Whether a retry changes nothing further, even if it arrives late. Read-only operations need not set this."""
     upkeep_lane: UpkeepLane | None = None
     """Set this if the operation renews or ends a hold or a delivery. It is then exempt from the tenant's quota of
     requests, and clients send it in this lane, where it does not wait behind ordinary requests."""
@@ -142,9 +146,9 @@ class Operation(Declared):
     """Set this if an operation on locks, queues or caches is for operators. Clients then do not retry it when a proxy
     refuses its path. The manual's proxy refuses only the `closed` paths, because programs need the others too."""
     variant: Variant | None = None
-    """It is tried only if the body does not fit `request`, so that the usual form costs no more."""
+    """The second request form. It is tried only if the body does not fit `request`, so the usual form stays fast."""
     combined_form: CombinedForm | None = None
-    """It is accepted only with the header `Simpul-Combine`."""
+    """The form for several calls in one request, which is accepted only with the header `Simpul-Combine`."""
 
     def __call__(self, function: Function) -> Function:
         super().__call__(function)

@@ -12,20 +12,20 @@ from simpul_server.limits import PAYLOAD_BYTES_MAX, PAYLOAD_DEPTH_MAX
 
 _BRACKETS = b"[]{}"
 _STEPS = bytes.maketrans(_BRACKETS, b"\x01\xff\x01\xff")
-"""1 and -1 as signed bytes, for opening and closing brackets."""
+"""Maps opening brackets to 1 and closing brackets to -1, as signed bytes. Their running sum is the nesting depth."""
 _OTHERS = bytes(set(range(256)).difference(_BRACKETS))
 
 _PARSED_BYTES_MAX = 4096
 """Up to this size, parsing a payload is faster than the checks for longer ones."""
 _NUMBERS = bytes.maketrans(b"123456789E", b"000000000e")
-"""Makes all digits alike. Then two searches find every number that may be too large for a double."""
+"""Maps every digit to 0, and E to e, so that two substring searches find every number that may overflow a double."""
 _LARGE_EXPONENT = b"0e000"
 _MANY_DIGITS = b"0" * 200
 _skipping = msgspec.json.Decoder(msgspec.Raw)
 
 
 def check_payload(field: str, raw: msgspec.Raw, limit_bytes: int = PAYLOAD_BYTES_MAX) -> bytes:
-    """The bytes of the payload. Raises PayloadTooLarge or FieldInvalid with the name of the field."""
+    """Validate a payload, and return its bytes. Raises PayloadTooLarge or FieldInvalid with the name of the field."""
     payload = bytes(raw)
     if len(payload) > limit_bytes:
         raise PayloadTooLarge(field=field, size_bytes=len(payload), limit_bytes=limit_bytes)
@@ -42,8 +42,9 @@ def check_payload(field: str, raw: msgspec.Raw, limit_bytes: int = PAYLOAD_BYTES
 def _is_certainly_valid(payload: bytes) -> bool:
     """Whether orjson would certainly accept the payload. If this returns False, orjson has to decide.
 
-    This check creates no objects. A hundred thousand small lists would block the event loop for too long. msgspec skips
-    over values, but it accepts two things that orjson refuses: bytes that are not UTF-8, and numbers beyond a double.
+    Parsing a long payload could create a hundred thousand objects, and block the event loop. msgspec validates it
+    without creating them, but accepts two things that orjson refuses: invalid UTF-8, and numbers that overflow a
+    double. So those two are checked separately.
     """
     try:
         payload.decode()

@@ -1,4 +1,4 @@
-"""A caller in another process. It may have a key, and may disconnect before it has its response."""
+"""A caller in another process. It may have an API key, and may disconnect before it has its response."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine
@@ -21,7 +21,7 @@ class CallerConnection(Protocol):
     """The connection to a caller."""
 
     is_throttled: bool
-    """Whether a quota or the refusal rate limit delays its request. Such a connection may be closed to free a slot."""
+    """Whether a rate limit is delaying the current request. Such a connection may be closed to admit a new one."""
 
     @property
     def address(self) -> str: ...
@@ -31,7 +31,7 @@ class CallerConnection(Protocol):
 
 
 class RemoteCaller(Caller):
-    """A subclass knows the transport: how it carries a key, and how it reports a disconnect."""
+    """A caller behind a connection. A subclass for each transport reads the API key and reports a disconnect."""
 
     connection: CallerConnection
     tenant_use: TenantUse | None = None
@@ -45,8 +45,7 @@ class RemoteCaller(Caller):
         raise NotImplementedError
 
     def watch(self, end: Callable[[Exception], None]) -> None:
-        """Until `unwatch`, `end` gets CallerGone when the caller has disconnected, and the refusal when its key is no
-        longer valid."""
+        """Call `end` with an error if the caller disconnects or its API key becomes invalid, until `unwatch`."""
         raise NotImplementedError
 
     def unwatch(self, end: Callable[[Exception], None]) -> None:
@@ -64,7 +63,7 @@ class RemoteCaller(Caller):
         self.rollback = rollback
 
     async def wait_for_admission(self, admission: Awaitable[object]) -> None:
-        """Wait until the request may begin or be refused. Raises CallerGone."""
+        """Wait until a rate limit lets the request continue. Raises CallerGone if the caller has disconnected."""
         self.connection.is_throttled = True
         try:
             await admission
@@ -92,7 +91,7 @@ class RemoteCaller(Caller):
         def end(reason: Exception) -> None:
             if not reasons:
                 reasons.append(reason)
-                task.get_loop().call_soon(interrupt)  # not at once, because this task may be the one that runs
+                task.get_loop().call_soon(interrupt)  # deferred, because the task itself may be calling `end`
 
         self.watch(end)
         try:
@@ -107,6 +106,6 @@ class RemoteCaller(Caller):
         finally:
             is_waiting = False
             self.unwatch(end)
-            reasons.clear()  # the traceback of the reason refers to this list
+            reasons.clear()  # breaks a reference cycle, because the reason's traceback refers to this list
             if is_interrupted:
                 task.uncancel()

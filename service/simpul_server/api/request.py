@@ -14,7 +14,7 @@ class Request(Protocol):
         """Whether a step of a durable job sent it."""
 
     def decode(self) -> Awaitable[Any]:
-        """The request struct of one of the operation's forms. Raises a refusal that names the invalid field."""
+        """Decode the body into a request struct of the operation. Raises a SimpulError that names the invalid field."""
 
     def peek(self, kind: type[Fields]) -> Fields | None:
-        """Only the fields of this struct; None if they do not fit it."""
+        """Decode only the fields that the struct `kind` declares. Returns None if the body does not fit it."""

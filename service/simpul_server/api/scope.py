@@ -1,4 +1,7 @@
-"""Permissions of a key, and permissions that a request needs: a verb, for names that begin with a prefix."""
+"""Scopes: the permissions that an API key has, and those that a request needs.
+
+A scope is a verb, such as `queue:publish`, and a prefix of the names to which it applies.
+"""
 
 from __future__ import annotations
 
@@ -23,11 +26,13 @@ VERBS = {
 }
 """What each verb allows. The verbs of the cluster do not refer to names."""
 ROOT_ID = "root"
-"""The id of the key that is derived from the cluster secret and allows everything."""
+"""The id of the root API key, which is derived from the cluster secret and allows everything."""
 _INCLUDED = {"cache:write": ("cache:read",), "cluster:operate": ("cluster:read",)}
 _ONCE_RECORDS = "simpul:done:{"
-"""The prefix of a lock's name in the cache keys in which clients record that its work was done (`once`).
-No scope within a tenant can name these keys, so they go with its locks."""
+"""The prefix, followed by a lock's name, of the cache key in which a client records that `once` work is done.
+
+A tenant's scopes cannot name these cache keys, so its `lock:use` scopes grant access to them.
+"""
 _EXAMPLES = "lock:use:reports/, queue:publish:orders/ or cluster:read"
 
 
@@ -60,7 +65,7 @@ class Scope(NamedTuple):
 
     @property
     def verbs(self) -> tuple[str, ...]:
-        """Its own verb, and those that this includes."""
+        """The scope's verb, and the verbs that it implies."""
         return (self.verb, *_INCLUDED.get(self.verb, ()))
 
 
@@ -72,7 +77,7 @@ def parse_scopes(texts: list[str]) -> tuple[Scope, ...]:
 
 
 def key_id_of(digest: bytes) -> str:
-    """The id of the key whose secret has this SHA-256."""
+    """The id of the API key whose secret has this SHA-256."""
     return digest.hex()[:12]
 
 
@@ -90,11 +95,11 @@ class Access:
         *,
         client: str = "",
     ) -> None:
-        """`expires_at_s`: seconds since 1970."""
+        """`expires_at_s` is when the API key expires, in seconds since 1970."""
         self.key_id = key_id
-        """Empty for a caller that needs no key."""
+        """The id of the API key, or empty for a caller that needs none."""
         self.client = client
-        """The client of the key. All keys of one client have the same one. Empty for the root key and without a key."""
+        """The client that the API key belongs to, which may have several. Empty for the root key or without a key."""
         self.tenant = tenant
         self.expires_at_s = expires_at_s
         self._prefixes: dict[str, tuple[str, ...]] = dict.fromkeys(VERBS, ())
@@ -130,7 +135,7 @@ class Access:
 
 EVERYTHING = tuple(Scope(verb) for verb in VERBS)
 ANYBODY = Access("", EVERYTHING)
-"""A caller of a node that requires no keys."""
+"""The unlimited access of a caller without an API key, on a node that requires none."""
 
 
 class Need(NamedTuple):
@@ -138,7 +143,7 @@ class Need(NamedTuple):
 
     verb: str
     field: str = ""
-    """The field with the names: one name, several, or a prefix. Empty: the permission is about the cluster."""
+    """The request field with the name, names or prefix to check. It is empty for a permission on the cluster."""
     when: str = ""
     """The permission is needed only if this field is given."""
 

@@ -56,7 +56,7 @@ class CacheContext:
         self.filler = Filler(self.reader, near, key_names, waiting)
 
     async def call_on_tagged(self, script: Script, request: Any, /, **arguments: Any) -> Reply:
-        """Call a script on the key and the tags that a request names. Raises RequestIdReused and the store's errors."""
+        """Call a script on the cache key and the tags of a request. Raises RequestIdReused and store errors."""
         name = encode_name("key", request.key)
         place = Place(self.keys.partition_of(name), name)
         identity = identity_of(script.name, request, request.request_id)
@@ -71,9 +71,10 @@ class CacheContext:
         return reply
 
     def wrote(self, partition: Partition, entry_key: bytes, version: int | None) -> None:
-        """Process the reply to a write of this node. The version is None if the reply does not contain it.
+        """Update the near cache, this node's own copies of values, after a write through this node.
 
-        Readers on this node see the write from now on, and not only when its message arrives.
+        Readers on this node thus see the write at once, before its invalidation message arrives. `version` is None if
+        the script's reply does not contain it.
         """
         number = partition.number
         if version is None:
@@ -83,7 +84,7 @@ class CacheContext:
         self.key_names.wrote(number, version)
 
     def wrote_evictable(self, partition: Partition, entry_key: bytes, version: int) -> None:
-        """The same for an evictable write. Version 0 means that it was skipped, and removed the old value."""
+        """Like `wrote`, for an evictable value. Version 0 means that Redis had no room and removed the old value."""
         if version:
             self.wrote(partition, entry_key, version)
             self.evictor.wrote(partition)
@@ -92,14 +93,14 @@ class CacheContext:
             self.evictor.skipped(partition)
 
     def wrote_key(self, key: str, version: int) -> None:
-        """The same for a key as a request names it."""
+        """Like `wrote`, given the cache key instead of its partition and Redis key."""
         partition = self.keys.partition_of(name := key.encode())
         self.wrote(partition, partition.cache + name, version)
 
     # -- invalidations
 
     def subscribe(self) -> None:
-        """Subscribe to invalidations. Until Redis has confirmed this, no copy is served."""
+        """Subscribe to invalidations. The near cache serves nothing until Redis has confirmed the subscription."""
         self._subscriptions.subscribe(self.keys.invalidate_channel, self._listener(), self._on_subscription_change)
 
     def unsubscribe(self) -> None:
@@ -113,8 +114,11 @@ class CacheContext:
             self.near.turn_off()
 
     def begin_anew(self) -> None:
-        """Drop all copies, because a new generation has begun. A value that readers wait for may be lost with the
-        fill lease, so they read it again."""
+        """Empty the near cache, because a new generation has begun and Redis may have lost data.
+
+        Readers that wait for another client to compute a value are woken to read again, because that client's right to
+        store it (its fill lease) may be lost.
+        """
         self.near.begin_generation()
         self.filler.wake_all()
 

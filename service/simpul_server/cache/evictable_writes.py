@@ -1,4 +1,7 @@
-"""Writes of evictable values. They are never refused for lack of memory: they are skipped, and remove the old value."""
+"""Writes of evictable values, which the client can compute again.
+
+Such a write is never refused for lack of memory. It is skipped instead, and removes the old value, which is outdated.
+"""
 
 from collections.abc import Awaitable, Callable
 from typing import Annotated, Literal
@@ -19,19 +22,21 @@ Skipped = Annotated[
 ]
 
 _OUTCOME_BYTES = 400
-"""About what the outcome of a request takes in Redis, with its member of the eviction index."""
+"""The approximate size of a request's stored outcome in Redis, including its member in the eviction index."""
 
 
 def stored_size(entry_key: bytes, value: bytes) -> int:
-    """About what an evictable value takes in Redis. The allocator rounds sizes up by as much as a quarter."""
+    """Estimate an evictable value's size in Redis, whose allocator rounds sizes up by as much as a quarter."""
     return len(value) * 5 // 4 + 2 * len(entry_key) + 200
 
 
 async def write_or_skip(
     caches: CacheContext, script: Script, partition: Partition, size_bytes: int, call: Callable[..., Awaitable[Reply]]
 ) -> Reply:
-    """Write evictable values of this total `stored_size`. `call(script, **arguments)` calls the script that
-    stores them. With `skip`, it need not send the values.
+    """Store evictable values if Redis has room for them, and otherwise only remove the old values.
+
+    `size_bytes` is their total `stored_size`. `call(script, **arguments)` must call the script that stores them. If it
+    gets the argument `skip`, it need not send the values.
     """
     if not caches.scripts.supports(capabilities.EVICTABLE_WRITES, script):
         REFUSED_FROM.set(NEW_WORK.refused_from)  # the scripts of 0.4.0 are active, and store ordinary values

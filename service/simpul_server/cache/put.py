@@ -1,4 +1,8 @@
-"""Store a value, or the fact that there is none."""
+"""Store a value, or record that a cache key has none (negative caching).
+
+A simple put first tries the cheaper script `cache.put`. That script stores nothing and replies with version 0 if the
+partition has an index of its cache keys. `cache.put_with_options` handles that case and all options.
+"""
 
 from collections.abc import Awaitable
 from functools import partial
@@ -74,12 +78,18 @@ class PutDone(msgspec.Struct, kw_only=True):
 _NO_VALUE = b""
 _JSON_NULL = Raw(b"null")
 _GUARDED_ID_PREFIX = "simpul-guarded:"
-"""Marks the puts of `get_or_put` (`guarded` in the script). Earlier nodes would refuse a field, but ignore this."""
+"""The request id prefix that marks a put of the clients' `get_or_put`, and sets the script argument `guarded`.
+
+The mark is not a request field, because nodes of earlier releases would refuse an unknown field.
+"""
 _REFRESH_TOKEN_SUFFIX = "-r"  # noqa: S105 - see lua/cache/lib/fill_lease.lua
 
 
 def _may_be_skipped(request: PutRequest) -> bool:
-    """A skipped write removes the old value, which a refresh must keep. So a refresh is new work."""
+    """Whether the put may be skipped, rather than refused, when Redis has no room.
+
+    A skipped put removes the old value. A failed refresh must keep that value, so its put is refused instead.
+    """
     return request.evictable is True and not (request.fill_token or "").endswith(_REFRESH_TOKEN_SUFFIX)
 
 
@@ -101,7 +111,7 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
     partition = caches.keys.partition_of(key)
     place, entry_key = Place(partition, key), partition.cache + key
     is_evictable = request.evictable is True
-    # A client retries its request without `evictable` if a node of 0.4.0 refuses the field.
+    # The fingerprint ignores `evictable`, because a client retries without that field if a node of 0.4.0 refuses it.
     identified = request if request.evictable is UNSET else msgspec.structs.replace(request, evictable=UNSET)
     identity = identity_of("cache.put", identified, request.request_id)
     given: dict[str, Any] = {
@@ -153,7 +163,7 @@ def _call(
 
 
 def _value_of(request: PutRequest) -> tuple[bytes, int]:
-    """The bytes to store and their lifetime in milliseconds, where 0 means no end."""
+    """Validate the options, and return the bytes to store and their lifetime in milliseconds (0 for no expiry)."""
     if request.keep_ttl is True:
         for field in ("evictable", "stale_ms", "fill_token", "negative_ttl_ms"):
             if getattr(request, field):

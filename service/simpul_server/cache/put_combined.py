@@ -19,7 +19,7 @@ from simpul_server.store.scripts.script_call import Script
 PUT_COMBINED = Script("cache.put_combined", needs_memory=True, rank=Rank.BEGINNING)
 
 PUTS_MAX = 100
-"""`http/combining.py` limits their bytes."""
+"""The most puts in one request. `http/combining.py` limits their total size."""
 _CANCELLED = b""
 
 
@@ -41,8 +41,9 @@ class CombinedPutsRequest(msgspec.Struct, forbid_unknown_fields=True):
     puts: Annotated[list[PlainPut], Meta(min_length=1, max_length=PUTS_MAX)]
     request_id: RequestId | None = None
     cancelled: Annotated[frozenset[int], Meta(max_length=PUTS_MAX)] = frozenset()
-    """Positions of the puts that are left out, unless an earlier attempt has stored them. It is no part of the
-    request's identity, so a retry can add to it."""
+    """The positions of the puts that the client has cancelled. They are skipped, unless an earlier attempt has stored
+    them. A retry may list more of them, because this field is not part of the request's fingerprint.
+    """
 
 
 class CombinedPutsDone(msgspec.Struct, kw_only=True):
@@ -50,7 +51,7 @@ class CombinedPutsDone(msgspec.Struct, kw_only=True):
 
     ok: Literal[True] = True
     versions: list[int]
-    """One for each put, in order; 0 for one that was left out."""
+    """The new version of each put's cache key, in order, or 0 for a put that was skipped."""
 
 
 def _is_offered(caches: CacheContext) -> bool:
@@ -76,7 +77,7 @@ async def put_combined(caches: CacheContext, request: CombinedPutsRequest) -> Co
         for entry_key in entry_keys:
             caches.filler.watches.wake_early(entry_key)
 
-    # The outcome is in the partition of the first put, even if that one is cancelled.
+    # The outcome is stored in the first put's partition even if that put is cancelled, so that every retry finds it.
     reply = await caches.scripts.call(PUT_COMBINED, partitions[0], identity, keys=keys, items=items)
     if not reply.is_ok:
         raise RequestIdReused(request_id=request.request_id)

@@ -50,8 +50,10 @@ EXPLAINED_BYTES_MAX = 64 * 1024
 """Maximum size of JSON that is parsed again to explain what is wrong with it."""
 _PATH_CHARS_MAX = 200
 _PATH = re.compile(r" - at `\$\.?(?:\[\.\.\.\])?([\w.\[\]-]*)`$")
-"""The end of the decoder's message, which has names of our fields and positions in lists. The text before it may
-contain a name from the client that looks the same, so it is not searched."""
+"""Matches the field path at the end of a msgspec error message.
+
+Only the end is matched, because the text before it may quote a name from the client that looks like a path.
+"""
 _JSON_WORDS = {
     "str": "a string",
     "int": "an integer",
@@ -62,10 +64,10 @@ _JSON_WORDS = {
     "null": "null",
 }
 GOT_A_FRACTION = f"got {_JSON_WORDS['float']}"
-"""The end of the reason for which `decode` refuses a number with a point or an exponent."""
+"""How the reason in FieldInvalid ends if `decode` has refused a number with a decimal point or an exponent."""
 _NAMED = re.compile(r"`([^`]*)`")
 _SHELL_QUOTING = re.compile(rb"""\s*(?:'\s*\{|\{\s*(?:\\|\w+\s*:))""")
-"""The start of an object that has kept its apostrophes or backslashes, or has lost its double quotes."""
+"""Matches a JSON object that a shell has mangled, by keeping single quotes or backslashes or removing double quotes."""
 
 
 class BodyMisquoted(BodyNotJson):

@@ -1,7 +1,7 @@
-"""Handles the requests that have the header `Simpul-Combine`, so that the others do not pay for it.
+"""Handles the requests that have the header `Simpul-Combine`, so that other requests skip these checks.
 
-With that header, a client may send the combined form of an operation. The response has `"combines":true` while the node
-offers that form. See "Combined puts" in docs/internals.md.
+With that header, a client may send the combined form of an operation, which carries several concurrent calls in one
+request. The response has `"combines":true` while the node offers that form. See "Combined puts" in docs/internals.md.
 """
 
 import re
@@ -20,7 +20,7 @@ from simpul_server.http.problem import HttpResponse
 from simpul_server.settings.config import Config
 
 BODY_BYTES_MAX = 64 * 1024
-"""Of a combined request. It is checked in one event-loop iteration, and stored by one script call."""
+"""The largest body of a combined request, which one event-loop iteration and one script call must handle."""
 _OFFER = b',"combines":true}'
 
 
@@ -47,8 +47,11 @@ class CombiningHandler:
         return status, headers, reply
 
     def _is_offered_to(self, caller: RemoteCaller) -> bool:
-        """Under a quota, the calls of one request would wait for their admission one after the other, and could
-        exceed the client's timeout."""
+        """Whether the response should invite this client to combine its calls.
+
+        A tenant with a request quota is not invited. The calls of one request would wait for the quota one after the
+        other, and could exceed the client's timeout.
+        """
         has_quota = caller.tenant_use is not None and caller.tenant_use.requests_per_s
         return not has_quota and self._is_available()
 

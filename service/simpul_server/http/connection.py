@@ -31,7 +31,7 @@ _IDLE, _HEAD, _BODY = Step.IDLE, Step.HEAD, Step.BODY
 
 
 class Connection(HttpToolsProtocol):
-    """A subclass handles the requests, and sets the four attributes below."""
+    """Reads requests and enforces the limits. A subclass handles the requests, and sets the four attributes below."""
 
     limits: Config
     clients: Clients
@@ -39,29 +39,32 @@ class Connection(HttpToolsProtocol):
     heads: Heads
 
     cycle: Any
-    """The latest whole request: an Exchange, or an AsgiCycle if the application handles it."""
+    """The latest complete request: an Exchange, or an AsgiCycle if the ASGI application handles it."""
     is_throttled = False
     _requests = 0
     _parser: RequestParser
     _is_open = False
-    """False until the TLS handshake is done."""
+    """Whether `connection_made` has been called. With TLS, that happens only after the handshake."""
     _wire: asyncio.Transport
-    """The transport that carries the bytes: `transport`, or the one below TLS."""
+    """The TCP transport. With TLS, `transport` wraps it. Without TLS, the two are the same."""
     _default_headers: Headers | None = None
     _default_lines = b""
 
     def on_head(self, exchange: Exchange) -> None:
-        """Prepare for the body of a request. Raises a refusal."""
+        """Called when the head (request line and headers) has arrived. Raises SimpulError to refuse the request."""
         raise NotImplementedError
 
     def on_request(self, exchange: Exchange) -> None:
-        """Set `cycle` and `_is_busy`, and start handling the request. `on_response_complete` is called at the end."""
+        """Called when a request is complete. It must set `cycle` and `_is_busy`, and start handling the request.
+
+        The handler must call `on_response_complete` when it has written the response.
+        """
         raise NotImplementedError
 
     # -- called by the transport
 
     def accepted(self, wire: asyncio.Transport) -> None:
-        """A client has connected. Under TLS, this comes before the handshake, and `connection_made` after it."""
+        """Admit a new TCP connection, or close it if there are too many. With TLS, this precedes the handshake."""
         self._wire = wire
         self.client = get_remote_addr(wire)
         if self.clients.opened(self):
@@ -87,16 +90,17 @@ class Connection(HttpToolsProtocol):
         self._is_reading_paused = False
         """Whether reading is paused because too many bytes are buffered."""
         self._refusal: SimpulError | None = None
-        """The refusal that this client gets last."""
+        """The error that ends this connection. It is sent as the last response, and further input is discarded."""
         self._is_refusal_sent = False
         if self.scheme == "http":
             self.accepted(transport)
 
     def eof_received(self) -> bool:  # type: ignore[override]
-        """The client has disconnected. Thousands may disconnect at the same moment, so their connections are closed a
-        few at a time.
+        """Schedule the closing of the connection, because the client has closed its side.
 
-        With TLS, a connection cannot stay half open."""
+        Thousands of clients may disconnect at once, so their connections are closed a few at a time. A TLS connection
+        is closed immediately, because it cannot stay half open.
+        """
         if self.scheme == "https":
             return False
         self.clients.disconnects.call(self.close)
@@ -105,7 +109,7 @@ class Connection(HttpToolsProtocol):
     def connection_lost(self, exc: Exception | None) -> None:
         if self.cycle is not None:
             self.cycle.disconnected = True
-        # The remaining work is the larger part if a request is waiting.
+        # The cleanup is also done a few connections at a time, because ending a waiting request is expensive.
         self.clients.disconnects.call(partial(self._clean_up, exc))
 
     def _clean_up(self, exc: Exception | None) -> None:
@@ -125,8 +129,9 @@ class Connection(HttpToolsProtocol):
             self.loop.call_later(TLS_CLOSE_TIMEOUT_S, self._finish_tls_close)
 
     def _finish_tls_close(self) -> None:
-        """Ends a TLS connection whose client sends no close_notify. A closed connection waits for that, and some
-        clients never do it.
+        """Abort a closing TLS connection once all responses are sent.
+
+        The TLS transport would otherwise wait for the client's close_notify, which some clients never send.
         """
         if self in self.connections and self._unsent_bytes():
             self.loop.call_later(TLS_CLOSE_TIMEOUT_S, self._finish_tls_close)
@@ -239,7 +244,8 @@ class Connection(HttpToolsProtocol):
         self.write_response(status, closing(headers), body)
         if self._is_reading_paused:
             self.transport.resume_reading()
-        # The connection is closed only after the client has stopped sending. Otherwise the refusal might not reach it.
+        # Only the sending side is closed. A full close while the client is still sending would reset the connection,
+        # and the client might never read the refusal.
         if self.transport.can_write_eof():
             self.transport.write_eof()
         else:
@@ -263,8 +269,9 @@ class Connection(HttpToolsProtocol):
         self.transport.abort()
 
     def watch_disconnect(self, end: Callable[[Exception], None] | None) -> None:
-        """`end` gets CallerGone when the client has disconnected; None ends the watch. The raw request is released,
-        because its response may take long.
+        """Call `end` with CallerGone if the client disconnects while its request waits. Pass None to stop watching.
+
+        This also frees the request's raw bytes, because the wait may be long.
         """
         exchange = self.cycle
         if exchange is not None:
@@ -290,7 +297,7 @@ class Connection(HttpToolsProtocol):
         else:
             self.close()
 
-    # -- how `clients` sees the connection
+    # -- called by `Clients`, which enforces the timeouts and limits of all connections
 
     @property
     def address(self) -> str:

@@ -1,4 +1,4 @@
-"""What the endpoints of operations and reads share."""
+"""The base class for the endpoints of operations (POST) and reads (GET)."""
 
 import asyncio
 from typing import Any
@@ -28,7 +28,7 @@ class Endpoint:
         self.operation = operation = BoundOperation(declared, services)
         self.name, path = declared.name, declared.path
         self.paths = (path, f"{path}/") if operation.is_for_clients or path in PROBES else (path,)
-        """The paths of the endpoint. One for operators has a single path, so that a proxy can forbid it."""
+        """The endpoint's paths. Those for operators allow no trailing slash, which could bypass a proxy's rules."""
         self._keyring: Keyring = services[Keyring]
         self._body_bytes_max: int = services[Config].body_bytes_max
         self._tasks: set[asyncio.Task[None]] = set()
@@ -37,11 +37,11 @@ class Endpoint:
         self.with_combining: RequestHandler = self
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller, /) -> HttpResponse:
-        """Raises CallerGone."""
+        """Serve a request, and return its response or error response. Raises CallerGone if the client disconnects."""
         raise NotImplementedError
 
     async def decode(self, exchange: Exchange, /) -> Any:
-        """The request struct. Raises a refusal that names the invalid field."""
+        """Decode the request into its struct. Raises a SimpulError that names the invalid field."""
         raise NotImplementedError
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -64,7 +64,8 @@ class Endpoint:
             raise
 
     async def _serve(self, scope: Scope, caller: AsgiCaller, receive: Receive) -> None:
-        REFUSED_FROM.set(self.operation.memory.refused_from)  # the task has the context of the middleware
+        # On the fast path, this comes from `operation.context`. Here the task has inherited the middleware's context.
+        REFUSED_FROM.set(self.operation.memory.refused_from)
         target, headers = b"%b?%b" % (scope["path"].encode(), scope["query_string"]), scope["headers"]
         head = Head.of(self.with_query if scope["query_string"] else self, target, headers, dict(headers))
         try:

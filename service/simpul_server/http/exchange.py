@@ -29,10 +29,10 @@ class RequestHandler(Protocol):
 
 
 class Head(msgspec.Struct):
-    """What the head of a request says. Requests with the same bytes in their heads may share one."""
+    """The parsed request line and headers. Requests whose heads have identical bytes may share one instance."""
 
     endpoint: RequestHandler | None
-    """None if the application handles the request."""
+    """The handler on the fast path (see protocol.py), or None if the ASGI application handles the request."""
     target: bytes
     """The path and the query."""
     headers: Headers
@@ -40,11 +40,11 @@ class Head(msgspec.Struct):
     authorization: bytes | None = None
     takes_gzip: bool = False
     has_fields: bool = False
-    """Whether a header stands for a field of the request."""
+    """Whether there is a header that sets a request field: Idempotency-Key, If-Match or If-None-Match."""
     is_in_step: bool = False
     """Whether the request comes from a step of a durable job."""
     request_id_ttl_ms: bytes | None = None
-    """The header with the time for which the client needs its request id."""
+    """The header Simpul-Request-Id-Ttl-Ms, which says how long the request's outcome must be kept for retries."""
     expects_continue: bool = False
     """Whether the client waits for a `100 Continue` before it sends the body."""
     scope: dict[str, Any] | None = None
@@ -54,7 +54,7 @@ class Head(msgspec.Struct):
     def of(
         cls, endpoint: RequestHandler | None, target: bytes, headers: Headers, names: Mapping[bytes, bytes]
     ) -> "Head":
-        """`names`: the headers by name."""
+        """Build a head from parsed headers. `names` has the same headers as a mapping."""
         return cls(
             endpoint.with_combining if endpoint and b"simpul-combine" in names else endpoint,
             target,
@@ -83,11 +83,11 @@ class Exchange:
     disconnected = response_complete = False
     task: Any = None
     refusal: SimpulError | None = None
-    """Why its key was not accepted. Then its body is not kept."""
+    """The error for the request's API key, if it was refused. The body of such a request is discarded."""
     warning: str | None = None
-    """What the response says about an ignored query."""
+    """The warning to add to the response if the request's query string was ignored."""
     on_disconnect: Callable[[Exception], None] | None = None
-    """Set while the request waits."""
+    """Called if the client disconnects. It is set only while the request waits, as for a lock or a message."""
 
     def __init__(self, head: Head, body: bytes = b"") -> None:
         self.head = head
@@ -108,7 +108,7 @@ class Exchange:
             return None
 
     def forget_request(self) -> None:
-        """Release the raw request after it is decoded. So a waiting request uses no more memory than its fields."""
+        """Free the head and body after decoding, so that a waiting request keeps only its decoded fields in memory."""
         self.head, self.body = _FORGOTTEN, b""
 
     @property

@@ -1,4 +1,4 @@
-"""Checks the head of a request, and finds its endpoint."""
+"""Checks the head of a request, which is its request line and headers, and finds the request's endpoint."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -24,14 +24,17 @@ class Heads:
 
     def __init__(self, routes: Routes, hosts: TrustedHosts, limits: Config, *, has_middleware: bool = False) -> None:
         self.has_middleware = has_middleware
-        """Whether every request goes to the application, even one whose host, origin or key it will refuse."""
+        """Whether the node has middleware. If so, all requests go through ASGI, even those that will be refused."""
         self._routes = Routes() if has_middleware else routes
         self._hosts = hosts
         self._headers_max = limits.headers_max
         self.known = KnownHeads(limits.head_bytes_max)
 
     def read(self, parser: httptools.HttpRequestParser, url: bytes, headers: Headers) -> Head:
-        """Raises HeadTooLarge, RequestMalformed, HostUnknown, OriginForeign or UnicodeDecodeError."""
+        """Validate and route the head that `parser` has just read.
+
+        Raises HeadTooLarge, RequestMalformed, HostUnknown, OriginForeign or UnicodeDecodeError.
+        """
         names, refusal = dict(headers), None
         if (
             names.get(b"host") not in self._hosts.accepted
@@ -44,7 +47,7 @@ class Heads:
             version = parser.get_http_version()
             if version not in ("1.1", "1.0"):
                 raise RequestMalformed(reason=f"its version is HTTP/{version}")
-            # With HTTP/1.0, the connection is kept only if the response says so, too.
+            # An HTTP/1.0 connection is always closed, because keeping it would need an extra response header.
             keep_alive = keep_alive and version == "1.1"
         method = parser.get_method()
         scope: dict[str, Any] | None = None
@@ -71,11 +74,11 @@ class Heads:
                 raise RequestMalformed(reason=f"it has more than one {once.decode()} header")
         if b"host" not in names and version == "1.1":
             raise RequestMalformed(reason="it has no host header")
-        # Probes are served for any host name.
+        # Health probes are served for any host name.
         return None if url.decode("latin-1") in PROBES else self._check_host(names)
 
     def _check_host(self, names: Mapping[bytes, bytes]) -> SimpulError | None:
-        """Raises the refusal of a foreign host or origin, or returns it if it must pass through middleware."""
+        """Raise an error for an untrusted host or origin. With middleware, return it for the application to send."""
         try:
             self._hosts.check(names)
         except (HostUnknown, OriginForeign) as refusal:
@@ -85,7 +88,10 @@ class Heads:
         return None
 
     def _target(self, url: bytes) -> tuple[bytes, SimpulError | None]:
-        """The path and the query. A request for a proxy has a whole URL, whose host counts."""
+        """Return the path with its query, and the result of `_check_host` if the URL names a host.
+
+        A client that expects a proxy sends an absolute URL, whose host must be trusted like the Host header.
+        """
         if ord("#") in url:
             raise RequestMalformed(reason="there is a # in its path")
         if url.startswith((b"/", b"*")):

@@ -1,4 +1,4 @@
-"""The client of one HTTP request. Its key is in the header `Authorization`."""
+"""The client of one HTTP request: authenticates its API key, and reports when it disconnects."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ CONNECTION = "simpul.connection"
 
 @dataclass
 class _ForeignConnection:
-    """A connection of another ASGI server, with which tests compare the node's own. It reports no disconnect."""
+    """Stands in for the connection when tests run the application on another ASGI server. It never disconnects."""
 
     address: str
     is_abandoned = is_throttled = False
@@ -26,7 +26,7 @@ class _ForeignConnection:
 
 class HttpCaller(RemoteCaller):
     refusal: SimpulError | None = None
-    """Why its key was not accepted when the head of its request arrived. Then the body was not kept."""
+    """The error for the API key, if it was refused when the headers arrived. It is final, as the body was discarded."""
 
     def __init__(self, keyring: Keyring, authorization: bytes | None, connection: CallerConnection) -> None:
         self._keyring = keyring
@@ -45,13 +45,13 @@ class HttpCaller(RemoteCaller):
         except SimpulError as refusal:
             if needs_key:
                 raise
-            refusal.__traceback__ = None  # it refers to this object
+            refusal.__traceback__ = None  # breaks a reference cycle, because the traceback refers to this object
         if self.access is ANYBODY and needs_key and keyring.has_keys:
             keyring.keyless.note(self.address, path)
         return self.access
 
     def is_still_admitted(self) -> bool:
-        """Whether the key with which a stream began is still valid."""
+        """Whether the API key with which a stream began is still valid."""
         return refusal_of_key(self._keyring, self._authorization) is None
 
     def watch(self, end: Callable[[Exception], None]) -> None:
@@ -63,12 +63,12 @@ class HttpCaller(RemoteCaller):
         self._watch_disconnect(None)
 
     def _watch_disconnect(self, end: Callable[[Exception], None] | None) -> None:
-        """`end` gets CallerGone when the client has disconnected. None ends the watch."""
+        """Call `end` with CallerGone if the client disconnects. Pass None to stop watching."""
         raise NotImplementedError
 
 
 class ConnectedCaller(HttpCaller):
-    """The client of a request that its connection handles."""
+    """The client of a request on the fast path, which bypasses ASGI (see protocol.py)."""
 
     connection: WatchedConnection
 
@@ -77,7 +77,7 @@ class ConnectedCaller(HttpCaller):
 
 
 class AsgiCaller(HttpCaller):
-    """The client of an ASGI application."""
+    """The client of a request that passes through the ASGI application."""
 
     exchange: Exchange | None = None
     is_cancelled = is_response_started = False
@@ -94,7 +94,7 @@ class AsgiCaller(HttpCaller):
         return self.is_cancelled or self.connection.is_abandoned
 
     async def send(self, message: Message) -> None:
-        if "headers" in message:  # responses may share one list, and middleware may append to it
+        if "headers" in message:  # the list is copied, because responses may share it and middleware may append to it
             message["headers"] = list(message["headers"])
         self.is_response_started = True
         if not self.is_cancelled:

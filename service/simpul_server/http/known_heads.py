@@ -1,9 +1,8 @@
-"""Request heads that this node has seen before.
+"""A cache of parsed request heads (the request line and the headers), by their raw bytes.
 
-A client sends almost the same head with each request; only the length of the body differs. Parsing and checking a head
-takes a tenth of a request's CPU time. So a valid head is stored with its parsed form, which is used for the next
-request with the same bytes. Reads such as `GET /lock/{resource}` differ in their names, so their heads are stored
-without the name and the query.
+A client's requests to one path usually have the same head, except for Content-Length. Parsing and checking a head takes
+a tenth of a request's CPU time, so the result is reused for the next request with the same bytes. Reads such as
+`GET /lock/{resource}` have a name in their path, so their heads are also stored without the name and the query.
 """
 
 import re
@@ -17,7 +16,10 @@ HEADS_MAX = 2_048
 HEAD_BYTES_MAX = 1_024
 """Longer heads are not stored."""
 _NAMED = re.compile(rb"GET ((/[a-z]+/)[\w%&+,./:=?@{}~-]+)( HTTP/1\.1\r\n.*)", re.DOTALL)
-"""The target of a read, its part before the name, and the rest of the head. A name with other characters is parsed."""
+"""Splits the head of a GET request into its target, the target's prefix such as `/lock/`, and the rest of the head.
+
+A name with unusual characters does not match, so its request goes through the full parser.
+"""
 _CONSTANT_HEADERS = frozenset(
     (
         b"accept",
@@ -42,7 +44,7 @@ class KnownHeads:
     def __init__(self, head_bytes_max: int) -> None:
         self._bytes_max = min(head_bytes_max, HEAD_BYTES_MAX)
         self.whole: dict[bytes, tuple[Head, int]] = {}
-        """Each parsed head and the length of its body, by its bytes, including the empty line at the end."""
+        """Maps the bytes of a head, including its final empty line, to the parsed head and the length of the body."""
         self._around_name: dict[tuple[bytes, ...], Head] = {}
 
     def of_read(self, sent: bytes) -> Head | None:

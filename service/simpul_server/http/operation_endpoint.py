@@ -38,17 +38,19 @@ from simpul_server.limits import INTEGER_MAX
 from simpul_server.settings.config import Config
 
 LONG_BYTES = 256 * 1024
-"""A longer body may take too long to decode in one event-loop iteration. A longer response is encoded in one iteration
-and sent in the next."""
+"""The size above which a body or response takes several event-loop iterations, so that other requests can run."""
 _PACKAGES_WITH_FIXED_TTL = ("simpul_server.lock", "simpul_server.atomic")
-"""Packages whose outcomes a client cannot shorten, because a late copy of a request must not grant or end a hold."""
+"""The packages whose operations ignore the header Simpul-Request-Id-Ttl-Ms.
+
+They keep a request's outcome for the full time, because a late duplicate must not grant or end a hold again.
+"""
 _REQUEST_ID_TTL_MS_MIN = 1_000
 _MAY_FIT_OTHER_FORM = (msgspec.ValidationError, RecursionError)
 """Errors of the decoder for a body that may fit the other form of an operation."""
 
 
 class _OtherForm:
-    """Recognizes and decodes the variant of an operation."""
+    """Recognizes and decodes an operation's second request form, such as an acquire with `resources`."""
 
     def __init__(self, variant: Variant) -> None:
         self._variant = variant
@@ -67,9 +69,10 @@ class _OtherForm:
 
 
 class TypeChecks:
-    """Checks that follow only from the types of an operation.
+    """The checks that are derived from an operation's request and response types.
 
-    Each is built on first use. Only long or unusual requests need one, and all of them would be a fifth of a start.
+    Each is built on first use. Only long or unusual requests need them, and building all of them would take a fifth of
+    a node's startup time.
     """
 
     def __init__(self, declared: Operation) -> None:
@@ -106,15 +109,16 @@ class OperationEndpoint(Endpoint):
         self._checks = TypeChecks(declared)
         takes_ttl = self.operation.takes_request_id and declared.package not in _PACKAGES_WITH_FIXED_TTL
         self._request_id_ttl_ms_max: int = services[Config].outcome_keep_ms if takes_ttl else 0
-        # A client sends the same header with every request.
+        # The result is cached, because a client sends the same header with every request.
         self._request_id_ttl_ms = lru_cache(maxsize=8)(self._parse_request_id_ttl_ms)
         self.with_query = _QueryHandler(self, self._checks, self._body_bytes_max)
-        # Middleware may check or count each call by its fields, so the combined form would bypass it.
+        # A node with middleware accepts no combined requests, because they would bypass middleware that checks or
+        # counts each call by its fields.
         if declared.combined_form and not services[Config].middleware:
             self.with_combining = CombiningHandler(self, declared.combined_form, services, self._request_id_ttl_ms)
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
-        takes_gzip = exchange.head.takes_gzip  # a request that waits forgets its head
+        takes_gzip = exchange.head.takes_gzip  # read now, because the head is freed if the request waits
         try:
             reply = self._encode(await invoke(self.operation, exchange, caller))
             if len(reply) < GZIP_BYTES_MIN:
@@ -145,7 +149,7 @@ class OperationEndpoint(Endpoint):
         return request
 
     def _parse_request_id_ttl_ms(self, header: bytes) -> int:
-        """How long the outcome is kept; 0 for the usual time. Raises FieldInvalid."""
+        """Return how long the request's outcome is kept for retries, or 0 for the default. Raises FieldInvalid."""
         if not self._request_id_ttl_ms_max:
             return 0
         digits = header.strip()
@@ -165,7 +169,7 @@ class OperationEndpoint(Endpoint):
             _make_conditional(headers, request)
 
     def _read(self, body: bytes) -> Any:
-        """The request in one of its forms. Raises the errors of `decode`."""
+        """Decode the body as the operation's usual request, or else as its variant. Raises the errors of `decode`."""
         try:
             return self._decoder.decode(body)
         except UNREADABLE as error:
@@ -174,7 +178,7 @@ class OperationEndpoint(Endpoint):
         return decode(self._variant.decoder, body, "body")
 
     async def _read_loosely(self, headers: Headers, body: bytes) -> Any:
-        """Reads a body that `_read` has refused: see `loose_bodies`. Raises the errors of `decode`."""
+        """Decode a body that `_read` has refused by the lenient rules of `loose_bodies`. Raises as `decode` does."""
         try:
             await _pause_after(body)
             body = self._checks.loose.normalized(in_utf8(body))
@@ -196,7 +200,7 @@ class OperationEndpoint(Endpoint):
         return request
 
     async def _check_texts(self, headers: Headers, body: bytes) -> None:
-        """Checks the number of texts in the request. Raises the errors of `decode`."""
+        """Refuse a long body with too many strings before it is decoded (see `text_count`). Raises as `decode` does."""
         try:
             self._checks.texts.check(body)
         except UNREADABLE as error:
@@ -208,7 +212,7 @@ class OperationEndpoint(Endpoint):
 
 
 class _QueryHandler:
-    """Handles the requests of an operation that have a query, so that the others do not pay for its check."""
+    """Handles an operation's requests that have a query string, so that other requests skip the check of it."""
 
     def __init__(self, endpoint: OperationEndpoint, checks: TypeChecks, body_bytes_max: int) -> None:
         self.operation = endpoint.operation
@@ -223,7 +227,8 @@ class _QueryHandler:
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
         takes_gzip = exchange.head.takes_gzip
-        exchange.head = msgspec.structs.replace(exchange.head, takes_gzip=False)  # the warning is added first
+        # The response is compressed here rather than by the endpoint, because a warning may be added to it first.
+        exchange.head = msgspec.structs.replace(exchange.head, takes_gzip=False)
         status, headers, reply = await self._endpoint.handle(exchange, caller)
         if exchange.warning:
             reply = with_warning(reply, exchange.warning)

@@ -9,8 +9,7 @@ from simpul_server.runtime import system_calls
 
 RETRY_AFTER_S = 1
 RETRY_AFTER_S_MAX = 3
-"""The random maximum for Retry-After if there were too many requests, so that the clients do not all return at the same
-time."""
+"""The largest Retry-After for `store_busy`. The value is random, so that clients do not all retry at the same time."""
 _TOO_MANY = "store_busy"
 ALIKE_ON_EVERY_NODE = frozenset(
     (
@@ -18,8 +17,11 @@ ALIKE_ON_EVERY_NODE = frozenset(
         *("store_out_of_memory", "store_nearly_full", "long_lease_refused", "store_disk_failed"),
     )
 )
-"""Refusals with the status 429 or 5xx that another node would give, too. After any other one, the connection is closed:
-behind a balancer, only a new connection reaches another node."""
+"""The error codes with status 429 or 5xx that every other node would return, too.
+
+After any other 429 or 5xx, the node closes the connection. Behind a load balancer, only a new connection can reach
+another node.
+"""
 CLOSE = (b"connection", b"close")
 _encode = msgspec.json.Encoder().encode
 
@@ -39,10 +41,10 @@ def closing(headers: Headers) -> Headers:
 
 
 def problem(error: SimpulError, extra: dict[str, Any] | None = None) -> tuple[int, Headers, bytes]:
-    """Status, headers and body of a refusal. `type` is a path at which every node explains the error.
+    """Return the status, headers and body for an error. `type` is a path at which every node explains the error.
 
-    Releases the frames that the error passed. They refer to the request, and the request may refer to the error. Only a
-    garbage collection would free such a reference cycle.
+    This also clears the error's traceback. Its frames refer to the request, which may refer to the error, and only the
+    garbage collector would free that reference cycle.
     """
     error.__traceback__ = error.__context__ = None
     document = {

@@ -36,21 +36,21 @@ from simpul_server.settings.config import Config
 
 _PLAIN_200 = STATUS_LINE[200] + b"%bcontent-type: application/json\r\ncontent-length: %d\r\n\r\n%b"
 METRICS = "/metrics"
-"""METRICS_PORT serves this path, whatever the requested one."""
+"""The read that serves every request on the metrics port, whichever path was requested."""
 
 
 class OperationsProtocol(Connection):
     keyring: Keyring
-    """Set on the subclass that `protocol_for` makes."""
+    """`protocol_for` sets this and the next three attributes on its subclass."""
     metrics: ASGIApp
     heads_for_metrics: Heads
     context: Context
-    """The application gets a copy for each request, so that a pipelined one inherits nothing from the one before."""
+    """The base context variables. Each ASGI request gets a copy, so it inherits nothing from the previous request."""
 
     is_cut_short = False
     """Whether the connection was lost before the last response had left this node completely."""
     _hang_up: Callable[[], object] | None = None
-    """Returns whether the client has closed its side."""
+    """A function that checks whether the client has closed its side of the socket. It is created on first use."""
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         address = get_local_addr(transport)
@@ -66,7 +66,7 @@ class OperationsProtocol(Connection):
         if not head.expects_continue:
             return
         if exchange.refusal and head.endpoint and (operation := head.endpoint.operation).needs_key:
-            # The body may be among the bytes that are being parsed.
+            # The refusal is deferred, because the body may already be among the bytes that are being parsed.
             self.loop.call_soon(operation.guards.refusals.call, partial(self._refuse_without_body, exchange, operation))
         elif (head.declared_bytes or 0) > self.limits.body_bytes_max:
             raise BodyTooLarge(limit_bytes=self.limits.body_bytes_max)
@@ -74,7 +74,7 @@ class OperationsProtocol(Connection):
             self.transport.write(b"HTTP/1.1 100 Continue\r\n\r\n")
 
     def _refuse_without_body(self, exchange: Exchange, operation: BoundOperation) -> None:
-        """Refuses a key, unless the client has sent the body without waiting for a response."""
+        """Refuse the API key of a client that waits for `100 Continue`, unless its body has arrived meanwhile."""
         if exchange is self._parser.arriving and exchange.refusal and not self.is_abandoned:
             caller = ConnectedCaller(self.keyring, exchange.head.authorization, self)
             self._refuse(operation.note_refusal(exchange.refusal, caller), None)
@@ -86,7 +86,7 @@ class OperationsProtocol(Connection):
             self._pass_to_application(exchange)
             return
         self.cycle = exchange
-        # `create_task` would make up a name for each task.
+        # The Task is constructed directly, because `create_task` would spend time on generating a default name.
         task = exchange.task = asyncio.Task(
             self._serve(exchange, endpoint), loop=self.loop, name="request", context=endpoint.operation.context.copy()
         )
@@ -145,7 +145,7 @@ class OperationsProtocol(Connection):
 
     def _write(self, exchange: Exchange, status: int, headers: Headers | None, body: bytes) -> None:
         if headers is None and exchange.keep_alive:
-            if len(body) > LONG_BYTES:  # to copy it takes longer than a second write
+            if len(body) > LONG_BYTES:  # copying a long body takes longer than a second write
                 self.transport.write(_PLAIN_200 % (self.default_lines(), len(body), b""))
                 self.transport.write(body)
             else:

@@ -1,7 +1,10 @@
-"""Parses the bytes of one connection into complete requests, within the limits for heads and bodies.
+"""Parses the bytes of one connection into complete requests, within the size limits.
 
-A protocol upgrade is ignored, and the request is read without it. Otherwise httptools would take
-the body of such a request for the next request. Java's HttpClient and `curl --http2` ask for such upgrades.
+The head of a request is its request line and headers. A piece is a slice of the input that is passed to httptools in
+one call. It completes at most one request, so that the connection can pause after each.
+
+A protocol upgrade is ignored, and the request is parsed again without it. Otherwise httptools would take the body of
+such a request for the next request. Java's HttpClient and `curl --http2` ask for such upgrades.
 """
 
 from collections.abc import Callable
@@ -22,9 +25,9 @@ from simpul_server.settings.config import Config
 BYTES_PER_ITERATION = 64 * 1024
 """How many bytes of one connection are parsed in one event-loop iteration."""
 PIECE_COST_BYTES = 64
-"""Each piece, and each chunk in it, counts as this many additional bytes."""
+"""The bytes that each piece and each chunk count towards BYTES_PER_ITERATION in addition to their length."""
 CHUNKED_PIECE_BYTES = 4 * 1024
-"""How many bytes of a chunked body are parsed at once. There may be only one byte in each chunk."""
+"""The largest piece of a chunked body. It is small because, at worst, each byte of the body is a separate chunk."""
 
 _IDLE, _HEAD, _BODY = Step.IDLE, Step.HEAD, Step.BODY
 _HEAD_END_BYTES = len(HEAD_END)
@@ -33,7 +36,10 @@ ExchangeCallback = Callable[[Exchange], None]
 
 
 class RequestParser:
-    """The methods that parse raise a refusal, after which the connection must end. httptools calls the `on_` ones."""
+    """The parser of one connection. httptools calls its `on_` methods.
+
+    The `parse_` methods raise SimpulError for an invalid request. The connection must then be closed.
+    """
 
     arriving: Any = None
     """The Exchange whose body is arriving, while `step` is BODY."""
@@ -57,7 +63,7 @@ class RequestParser:
         return parser
 
     def close(self) -> None:
-        """Release an incomplete request, which may have 4 MB, and what refers to this object or its connection."""
+        """Free an incomplete request, which may have 4 MB, and break the reference cycles of this parser."""
         self.arriving, self._body, self._other_bytes = None, bytearray(), 0
         del self._parser, self._on_head, self._on_request
 
@@ -66,7 +72,10 @@ class RequestParser:
         return self._other_bytes if self.step is _HEAD else len(self._body)
 
     def parse_short(self, data: bytes) -> bool:
-        """Parse bytes with exactly one short head, as almost all are. Returns False, and does nothing, for others."""
+        """Parse input that is short and has exactly one head, which is the usual case.
+
+        Returns False, and consumes nothing, for any other input. The caller must then use `parse_piece`.
+        """
         body_at = data.find(HEAD_END) + _HEAD_END_BYTES
         known = self._known_heads.get(data[:body_at])
         if known is not None and len(data) == body_at + known[1]:
@@ -80,16 +89,19 @@ class RequestParser:
         if data[-1] < _SPACE and not data.endswith(HEAD_END):
             return False  # this may be the beginning of an empty line
         exchange = self._parse(data)
-        if self.step is _HEAD:  # a part of the next head follows, or the empty line stands before this one
+        # In this step, either the next head has begun, or the empty line came before this head.
+        if self.step is _HEAD:
             self._other_bytes = len(data) - body_at - self.body_bytes if exchange else len(data)
         elif exchange is not None and self.body_bytes == len(data) - body_at:
             self._heads.known.keep(data[:body_at], exchange.head, self.body_bytes)
         return True
 
     def end_of_piece(self, data: bytes, at: int) -> int:
-        """Up to where to parse, so that no piece contains the end of two requests. A request ends after its declared
-        length or with an empty line. Bytes that may be the beginning of an empty line have to wait. An empty line
-        within a chunked body is also taken for an end, which does no harm."""
+        """Return the end of the piece that begins at `at`, so that the piece completes at most one request.
+
+        A request ends after its Content-Length or with an empty line. Trailing bytes that may begin an empty line are
+        left for the next piece. An empty line within a chunked body also ends a piece, which does no harm.
+        """
         declared_bytes: int | None = self.arriving.head.declared_bytes if self.step is _BODY else None
         if declared_bytes is not None:
             return min(len(data), at + declared_bytes - self.body_bytes)
@@ -98,8 +110,9 @@ class RequestParser:
         return found + len(HEAD_END) if found >= 0 else max(at, until - len(HEAD_END) + 1)
 
     def parse_piece(self, data: bytes) -> int:
-        """Parse a piece, and return its cost in bytes. Everything that is not body is limited like a head: also the
-        sizes of chunks, and headers after a chunked body.
+        """Parse a piece, and return how much of BYTES_PER_ITERATION it has used.
+
+        The size limit for heads applies to all bytes outside the body, including chunk sizes and trailers.
         """
         limits, was_body, body_bytes, self._chunks = self._limits, self.step is _BODY, self.body_bytes, 0
         self._other_bytes += len(data)
@@ -114,13 +127,13 @@ class RequestParser:
         return len(data) + PIECE_COST_BYTES * (1 + self._chunks)
 
     def _parse(self, data: bytes) -> Exchange | None:
-        """Returns the request that became complete, if any."""
+        """Feed bytes to httptools, and return the request that they have completed, if any."""
         try:
             self._parser.feed_data(data)
         except httptools.HttpParserUpgrade as stop:
             rest = data[stop.args[0] :]
         except httptools.HttpParserError as error:
-            cause = error.__context__  # an error of one of the methods below
+            cause = error.__context__  # httptools wraps the exceptions of the `on_` callbacks
             if isinstance(cause, SimpulError):
                 raise cause from None
             if isinstance(cause, Exception) and not isinstance(cause, httptools.HttpParserError | UnicodeError):
@@ -165,7 +178,7 @@ class RequestParser:
             self._body += body
 
     def on_message_complete(self) -> None:
-        if self.step is _BODY:  # otherwise it asks for an upgrade, and is parsed again
+        if self.step is _BODY:  # otherwise the request asks for an upgrade, and `_parse` parses it again
             exchange = self._completed = self.arriving
             self.step, self.arriving, exchange.body = _IDLE, None, bytes(self._body)
             self._body.clear()

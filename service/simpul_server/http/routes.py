@@ -37,9 +37,9 @@ class Routes:
     """The endpoints of a node: as Starlette routes, and in tables for the fast path."""
 
     def __init__(self, operations: Iterable[OperationEndpoint] = (), reads: Iterable[ReadEndpoint] = ()) -> None:
-        """Raises ValueError if one read would hide a name from another."""
+        """Raises ValueError if a fixed path, such as `/lock/x`, would shadow a name in `/lock/{resource}`."""
         self.operations: dict[bytes, OperationEndpoint] = {}
-        """By each of their paths."""
+        """The endpoints of the operations, by each of their paths."""
         self._reads: dict[str, ReadEndpoint] = {}
         self._named: dict[str, ReadEndpoint] = {}
         """Reads with a name at the end of their path, by the prefix of the path."""

@@ -1,4 +1,7 @@
-"""Acquire one lock, or several locks all or none."""
+"""Acquire one lock, or several locks all or none.
+
+This module validates the request and builds the response. `Acquisition` takes the locks, and waits if necessary.
+"""
 
 from typing import Annotated, Literal, cast
 
@@ -171,7 +174,8 @@ async def acquire(locks: LockContext, request: AcquireRequest, caller: Caller = 
     A caller that disconnects before it gets the response holds nothing. Raises also OutcomeUnknown, RequestIdReused,
     FieldInvalid, FieldMissing.
     """
-    detail = _encode_options(request)  # fills in the mode, which is part of the identity
+    # This must come first, because it fills in the default mode, which is part of the request's fingerprint.
+    detail = _encode_options(request)
     identity = identity_without_timeout("lock.acquire", request)
     group = (lock_keys(locks.keys, request.resource),)
     mode = cast("LockMode", request.mode)
@@ -226,10 +230,10 @@ async def acquire_all(locks: LockContext, request: AcquireAllRequest, caller: Ca
 
 
 def _encode_options(request: AcquireRequest) -> bytes:
-    """Check the options of a request, and set its mode if it has none. Returns the options in the format of the scripts
-    (lua/lock/lib/grant), which is empty for a plain lock.
+    """Validate a request's options, and encode them for the scripts (lua/lock/lib/grant).
 
-    Raises FieldInvalid, FieldMissing, PayloadTooLarge.
+    The result is empty if there are no options. This also sets the request's mode if it has none. Raises FieldInvalid,
+    FieldMissing, PayloadTooLarge.
     """
     mode, metadata = request.mode, request.metadata
     if metadata is not UNSET and bytes(metadata) == b"null":
@@ -245,7 +249,7 @@ def _encode_options(request: AcquireRequest) -> bytes:
     metadata_json = b""
     if metadata is not UNSET:
         metadata_json = check_payload("metadata", metadata, LOCK_METADATA_BYTES_MAX)
-        request.metadata = metadata.copy()  # the decoded value would keep the whole body in memory during a wait
+        request.metadata = metadata.copy()  # without a copy, the whole body would stay in memory during a wait
     limit = request.limit or 0
     permits = (request.permits or 1) if limit else 0
     return b"%d %d %d %d %b" % (request.reentrant is True, permits, limit, request.max_hold_ms or 0, metadata_json)

@@ -34,13 +34,20 @@ class LockContext:
     outcome_keep_ms: int
 
     def is_proven(self, script: Script, locks: Group, owner: bytes) -> bool:
-        """Whether the script may work on these holds of an older generation although a quarantine runs."""
+        """Whether Redis is known to have the latest state of the owner's holds, although it has lost data.
+
+        Such holds are called proven. The script may renew or re-enter them during the quarantine that follows the loss,
+        in which no new lock is granted.
+        """
         generation = self.scripts.generation
         is_proven = all(self.leases.is_proven(keys.lock, owner, generation) for keys in locks)
         return is_proven and self.scripts.supports(capabilities.PROVEN_HOLDS, script)
 
     def refuse_if_forced(self, lock: bytes, resource: str, owner: str, token: int) -> None:
-        """Raise LockLost if an operator has ended the hold. Redis may still have it: see ForcedReleases."""
+        """Raise LockLost if an operator has force-released the hold.
+
+        The Raft log decides this, because Redis may still have the hold (see `ForcedReleases`).
+        """
         if self.forced.has_ended(lock, token):
             raise self.with_reason(LockLost(owner=owner, resource=resource, token=token), resource, owner, token)
 

@@ -64,10 +64,10 @@ def check_tokens(resources: Sequence[str], tokens: Mapping[str, int]) -> None:
 
 
 def identity_without_timeout(operation: str, request: Any) -> RequestIdentity:
-    """The identity of a request that may wait. Raises FieldInvalid.
+    """Return the identity by which a retry of a lock request is recognized. Raises FieldInvalid.
 
-    A repeat may have another `timeout`. So a caller can wait for the rest of its time at another node, or learn with a
-    timeout of 0 whether it got the lock meanwhile.
+    The identity ignores `timeout`, so a retry may have a different one. A client can then wait for the rest of its time
+    at another node, or use a timeout of 0 to learn whether it got the lock meanwhile.
     """
     normalized = msgspec.structs.replace(request, timeout=LOCK_WAIT_S_DEFAULT) if request.request_id else request
     return identity_of(operation, normalized, request.request_id)

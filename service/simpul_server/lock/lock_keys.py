@@ -15,7 +15,7 @@ class LockKeys:
     __slots__ = ("keys", "lock", "name_in_keys", "partition")
 
     def __init__(self, keys: Keys, resource: str, *, field: str = "resource") -> None:
-        """`field` is the field that FieldInvalid names. Raises FieldInvalid."""
+        """Build the Redis keys of `resource`. Raises FieldInvalid for the request's `field` if it is no valid name."""
         self.name_in_keys = name = encode_name(field, resource)
         self.partition: Partition = (partition := keys.partition_of(name))
         self.lock = partition.lock + name
@@ -27,7 +27,7 @@ class LockKeys:
             partition.waiters + name,
             partition.waiter_info + name,
         )
-        """All keys of this lock, without those of its partition, in the order of lua/lock/lib/multi_lock."""
+        """The lock's own Redis keys, in the order that lua/lock/lib/multi_lock expects."""
 
     @property
     def resource(self) -> str:
@@ -40,20 +40,20 @@ Group = tuple[LockKeys, ...]
 
 @lru_cache(LOCK_KEYS_KEPT)
 def lock_keys(keys: Keys, resource: str) -> LockKeys:
-    """Keys of a lock, cached for recently used locks, because a client that acquires a lock soon renews or releases it.
+    """Return the Redis keys of a lock. Raises FieldInvalid.
 
-    Raises FieldInvalid.
+    The result is cached, because a client that acquires a lock soon renews or releases it.
     """
     return LockKeys(keys, resource)
 
 
 def keys_of_others(locks: Group) -> Sequence[bytes]:
-    """Keys of all locks except the first. Scripts declare the keys of the first by name."""
+    """The Redis keys of all locks except the first, whose keys `Scripts.call` adds from the script's header."""
     return [key for lock in locks[1:] for key in lock.keys] if len(locks) > 1 else ()
 
 
 def tokens_of(tokens: Sequence[int | None]) -> bytes:
-    """One token for each lock, in the format of the scripts. None means whichever token the owner has."""
+    """Encode one token for each lock as the script argument `tokens`. None matches any token of the owner."""
     return b" ".join(b"%d" % (token or 0) for token in tokens) if any(tokens) else b""
 
 

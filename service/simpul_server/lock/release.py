@@ -1,4 +1,7 @@
-"""Release one lock, or several in one request. Each partition is one step, and all partitions are called at once."""
+"""Release one lock, or several in one request.
+
+One script call releases the locks of one partition atomically. The calls for several partitions run concurrently.
+"""
 
 from collections.abc import Mapping
 from typing import Any, Literal

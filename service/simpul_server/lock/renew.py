@@ -1,4 +1,7 @@
-"""Renew one lease, or several in one request. Each partition is one step, and all partitions are called at once."""
+"""Renew one lease, or several in one request.
+
+The locks of one partition form a group, which one script call renews atomically. The groups are renewed concurrently.
+"""
 
 from collections.abc import Sequence
 from typing import Any, Literal, NamedTuple
@@ -87,7 +90,10 @@ class Renewal(NamedTuple):
 
 
 _RENEW = RENEW._replace(is_renewal=True)
-"""The other callers of this script confirm a new grant with it, which every in-sync replica must have."""
+"""`lock.renew` for a client's renewal, whose response need not wait for excused replicas (see `Script.is_renewal`).
+
+The script's other callers use it to confirm a new grant, which every in-sync replica must have.
+"""
 _TOKEN = 68_719_476_737
 _TOKENS = {"r1": _TOKEN, "r2": _TOKEN + 1}
 
@@ -166,7 +172,7 @@ def _refusal(
 
 
 class _Renewing:
-    """One renew request. Raises FieldInvalid."""
+    """Executes one renew request. The constructor raises FieldInvalid for an invalid owner or request id."""
 
     def __init__(self, context: LockContext, request: RenewRequest | RenewAllRequest, request_id: str | None) -> None:
         self._context = context
@@ -182,14 +188,15 @@ class _Renewing:
         if ended := self._ended_by_force(locks, tokens):
             return ended
         renewals = await self._renew(locks, tokens)
-        # An operator may have ended one while Redis worked, or after an upgrade that gave it another token.
+        # Check again with the tokens from the reply. An operator may have force-released a hold during the call, or
+        # under the newer token that an upgrade gave it.
         present = [renewal.token or token for renewal, token in zip(renewals, tokens, strict=True)]
         return self._ended_by_force(locks, present) or renewals
 
     def _ended_by_force(self, locks: Group, tokens: Sequence[int]) -> list[Renewal]:
-        """The outcome for each hold if an operator has ended one of them, otherwise an empty list.
+        """Return the outcome for each hold if an operator has force-released one of them, or else an empty list.
 
-        Redis may still have the ended hold: see ForcedReleases.
+        The Raft log decides this, because Redis may still have the hold (see `ForcedReleases`).
         """
         ended = [self._context.forced.has_ended(lock.lock, token) for lock, token in zip(locks, tokens, strict=True)]
         return [Renewal("lock_lost" if is_ended else "held") for is_ended in ended] if any(ended) else []

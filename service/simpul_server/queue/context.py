@@ -44,7 +44,7 @@ class QueueContext:
         rates: Rates,
         owner_of: Callable[[Partition], str | None],
     ) -> None:
-        """`owner_of` returns the name of a partition's owner."""
+        """`owner_of` returns the name of the partition owner, the node that runs a partition's background tasks."""
         self.scripts = scripts
         self.partitions = keys.partitions
         self.topics = Topics(scripts, keys)
@@ -64,12 +64,15 @@ class QueueContext:
         self.cron_throttle = StepScheduler(1)
         """Lets one request per event-loop iteration search for cron ticks, because the ticks of a rare expression are
         slow to find."""
-        # 80 random bits per process and a counter keep the ids of two processes apart.
+        # A generated message id is this prefix and a counter. Its 80 random bits keep the ids of two processes apart.
         self._id_prefix = b32encode(system_calls.random_bytes(10)).decode().lower()
         self._id_numbers = count(1)
 
     def require_fields_of(self, messages: Sequence[OutgoingMessage]) -> None:
-        """Refuse the fields that scripts without jobs would ignore or misread. Raises as `Scripts.require` does."""
+        """Raise ScriptAbsent if a message has a field that the active scripts would ignore or misread.
+
+        That can happen during an upgrade, while the scripts of a release without jobs are active.
+        """
         for field in ("keep_finished_ms", "deliver_at_ms"):
             if any(isinstance(getattr(message, field), int) for message in messages):
                 self.scripts.require(capabilities.JOBS, field)
@@ -77,9 +80,10 @@ class QueueContext:
     async def call(
         self, script: Script, request: Any, identity: RequestIdentity | None = None, /, **arguments: Any
     ) -> Reply:
-        """Call a script on the topic or subscription that a request names. Raises the errors that the script returns.
+        """Call a script on the topic or subscription that a request names, and raise its refusal as an error.
 
-        Each further call of a request needs an `identity` of its own.
+        A request that makes several calls must pass a separate `identity` for each further call, because each call
+        stores its own outcome.
         """
         topic = self.topics.get(request.topic, getattr(request, "subscription", None))
         request_id = getattr(request, "request_id", None)
@@ -90,7 +94,7 @@ class QueueContext:
         return reply
 
     async def call_on_delivery(self, script: Script, request: Any, /, **arguments: Any) -> Reply:
-        """The same for the delivery that the receipt of the request identifies. Raises also DELIVERY_ERRORS."""
+        """Like `call`, for the delivery that the request's receipt identifies. Also raises DELIVERY_ERRORS."""
         parts = receipt_format.parse("receipt", request.receipt)
         partition = self.topics.get(request.topic, request.subscription).partition
         identity = identity_of(script.name, request, getattr(request, "request_id", None))
@@ -102,7 +106,7 @@ class QueueContext:
         same ids again."""
         if request_id is None:
             prefix, numbers = self._id_prefix, self._id_numbers
-            if len(messages) == 1:  # the most frequent write; a comprehension costs a call
+            if len(messages) == 1:  # a fast path for the usual case, because a comprehension costs a function call
                 return [messages[0].id or f"{prefix}-{next(numbers)}"]
             return [message.id or f"{prefix}-{next(numbers)}" for message in messages]
         stem = blake2b(request_id.encode(), digest_size=10).hexdigest()

@@ -1,7 +1,8 @@
-"""Keeps the draining of a backlog within the memory of Redis, without refusing a consume, ack or nack.
+"""Lets workers drain a backlog while Redis is nearly full, without refusing a consume, ack or nack.
 
-What the end of a message must store is reserved when it is published (lua/queue/lib/storage/memory_reserve.lua). All
-else is optional data, which shrinks as the level rises (api/memory_classes.py).
+A publish reserves the memory that the message will need when it ends (lua/queue/lib/storage/memory_reserve.lua).
+Everything else that a worker stores, such as a result or a traceback, is optional data. The fuller Redis is, the less
+of it is kept. `Level` in api/memory_classes.py defines the levels of memory use.
 """
 
 import logging
@@ -22,9 +23,9 @@ log = logging.getLogger("simpul.queue")
 
 _DROPS_LOGGED_EVERY_S = 60.0
 _OUTCOME_BYTES = 256
-"""About how much memory the outcome of a request id needs."""
+"""The approximate size of the outcome that Redis stores for a request with an id."""
 _DELIVERY_BYTES = 50
-"""About how much more it needs for each message that the request delivers."""
+"""The approximate size that each delivered message adds to that outcome."""
 _OUTCOME_SHARE = 0.1
 """The share of the free memory that the outcomes of one node may take from the level SHORT on."""
 _RESERVE_BYTES = 450
@@ -56,8 +57,10 @@ class QueueMemory:
         self._drops_logged_at = -math.inf
 
     def reserves(self, partition: Partition, messages: int) -> bytes:
-        """The argument `reserves` for a script that publishes this many messages, whose reserves are counted. Without
-        `maxmemory` there is no limit to keep."""
+        """Return the script argument `reserves` for a publish of this many messages, and count the reserved bytes.
+
+        The argument is empty, so that nothing is reserved, if Redis has no `maxmemory` or the scripts are too old.
+        """
         limit = self._scripts.memory_limit(partition)
         if limit.points_above is None or not self._scripts.supports(capabilities.MESSAGE_RESERVES):
             return b""
@@ -66,7 +69,11 @@ class QueueMemory:
         return b"1"
 
     def drain_identity(self, partition: Partition, identity: RequestIdentity, deliveries: int = 0) -> RequestIdentity:
-        """The identity for a call that begins, extends or ends deliveries. It begins at most `deliveries`."""
+        """Return the request identity for a call that begins, extends or ends deliveries.
+
+        When memory is short, the call's outcome is kept for less time, so that this node's outcomes fit into
+        `_OUTCOME_SHARE` of the free memory. `deliveries` is the most messages that the call can deliver.
+        """
         limit = self._scripts.memory_limit(partition)
         if not identity.fingerprint or limit.points_above is None:
             return identity
@@ -85,8 +92,11 @@ class QueueMemory:
         dropped: bytes = b"",
         is_needed: Callable[[int], object] = lambda _: False,
     ) -> list[bytes]:
-        """The optional data of one call, with `dropped` in place of the parts for which there is no room.
-        `is_needed` says by its position whether a part stays like the result of a step."""
+        """Return the optional data of one call, with each part that is too large for now replaced by `dropped`.
+
+        `is_needed` gets the position of a part. If it returns true, the part may be as large as the result of a step,
+        however full Redis is.
+        """
         limit = self._scripts.memory_limit(partition)
         if limit.points_above is None:
             return parts

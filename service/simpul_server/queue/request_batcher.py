@@ -1,9 +1,9 @@
-"""Batches requests for one topic that arrive together into one script call.
+"""Batches the publishes, consumes or acks that arrive together for one topic into one script call.
 
-A call costs the node and Redis several times as much as one more request in it. A request for an idle topic makes its
-own call at once. Those that follow in the same event-loop iteration share one, which is sent when it is full or an
-iteration has added nothing. So no request waits for a timer or for another call. Each keeps its own response and
-request id (lua/queue/lib/delivery/each_request.lua).
+A separate call costs the node and Redis several times as much as one more request in a shared call. The first request
+for an idle topic makes its own call at once. The requests that follow in the same event-loop iteration share a call,
+which is sent when it is full, or after an iteration in which no request has joined. So no request waits for a timer or
+for another call. Each request keeps its own response and request id (lua/queue/lib/delivery/each_request.lua).
 """
 
 import asyncio
@@ -19,9 +19,9 @@ from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
 
 REQUESTS_MAX = 12
-"""In one call. With more, the node would be idle for longer while Redis works."""
+"""The most requests in one call. With more, the node would be idle for longer while Redis executes the call."""
 PAYLOAD_BYTES_MAX = 8 * 1024
-"""A larger message has a call of its own, because its bytes cost more than that call."""
+"""The largest payload that is batched. The bytes of a larger one cost more than a separate call does."""
 
 
 class _Call:
@@ -37,7 +37,7 @@ class _Call:
         self.keys: list[bytes] = []
         self.fingerprints: list[bytes] = []
         self.keep_ms = 0
-        """How long the outcomes are kept: the longest time that one of the requests needs."""
+        """How long Redis keeps the outcomes for retries. This is the longest time that any of the requests needs."""
         self.has_grown = True
 
     def fail(self, error: Exception) -> None:
@@ -53,18 +53,21 @@ class RequestBatcher:
         self._scripts = scripts
         self._script = script
         self._open: dict[Hashable, _Call | None] = {}
-        """The call that further requests join, by topic and common arguments. None: a request came in this iteration,
-        but no call is open."""
+        """The unsent call that further requests join, by topic and common arguments.
+
+        None means that a request has arrived in this iteration, but that there is no call to join yet.
+        """
 
     async def serve(
         self, topic: Topic, identity: RequestIdentity, item: Iterable[object], common: Mapping[str, object] = {}
     ) -> Any:
-        """The request's item of the reply. None means that nothing was done, and the request must make its own call.
+        """Add a request to a shared call, and return its part of the reply. Raises store errors.
 
-        `item` has the repeated arguments of the script, and `common` the others. Raises store errors.
+        Returns None if the request was not executed, in which case it must make its own call. `item` has this request's
+        script arguments, and `common` has those that all requests of a call share.
         """
         if self._script.needs_memory and self._scripts.memory_limit(topic.partition).level:
-            return None  # each request has its own memory class
+            return None  # Redis is short of memory, so each request must be admitted or refused by itself
         open_calls = self._open
         batch_key = (topic, *common.values()) if common else topic
         if batch_key not in open_calls:
@@ -119,8 +122,10 @@ class RequestBatcher:
                 response.set_result(item)
 
     async def _served(self, call: _Call) -> list[Any]:
-        """The items for the first requests. A request that stayed alone gets none, and marks its topic as idle
-        again."""
+        """Call the script, and return the results in request order. Requests beyond the last result were not served.
+
+        If only one request has joined, no script is called, and the topic counts as idle again.
+        """
         call.topic.is_busy = len(call.responses) > 1
         if not call.topic.is_busy:
             return []

@@ -25,7 +25,7 @@ QUEUE_KEYS = (
     "waiting_consumers",
     "flow",
 )
-"""Keys of one queue, for scripts that work on several queues."""
+"""The kinds of Redis keys that make up one queue. A script that works on several queues gets these for each."""
 _KNOWN_MAX = 10_000
 _MARK = SUBSCRIPTION_MARK.decode()
 
@@ -33,7 +33,7 @@ _MARK = SUBSCRIPTION_MARK.decode()
 class Topic:
     """A topic, or one of its subscriptions, which is a queue like any other.
 
-    The object is kept, so that a repeated name costs only one dictionary lookup.
+    `Topics` caches these objects, so a name is validated and its Redis keys are built only on first use.
     """
 
     def __init__(self, keys: Keys, topic: str, subscription: str | None = None) -> None:
@@ -47,13 +47,15 @@ class Topic:
         self.subscriptions: tuple[str, ...] = ()
         """Subscriptions that a publish goes to, as far as this node knows."""
         self.is_busy = False
-        """Whether its latest requests arrived together: see `request_batcher`."""
+        """Whether the topic's latest requests arrived together, so that `request_batcher` also batches the next one."""
         self.is_idle = False
         """Whether the latest consumer that was willing to wait found no message at first."""
         self.wakes_early_from = 0.0
-        """From when on a publish wakes a consumer early: see `WaitingConsumers.wake_early`."""
+        """The earliest time at which a publish may wake a consumer in advance (see `WaitingConsumers.wake_early`)."""
         self.retention_read: tuple[tuple[str, ...], asyncio.Task[Any]] | None = None
-        """The subscriptions and the task of the latest read of its retention: see `early_expiry`."""
+        """The latest read of the retention: the subscriptions that it covers, and its asyncio task (see
+        `early_expiry`).
+        """
         self.ready = self.partition.ready + name
         self.queue_keys: tuple[bytes, ...] = tuple(getattr(self.partition, kind) + name for kind in QUEUE_KEYS)
 
@@ -75,7 +77,7 @@ class Topics:
         return topic
 
     def stored_as(self, name: str) -> Topic:
-        """The topic or subscription with this name in keys."""
+        """Return the topic or subscription for a name in the form that it has in Redis keys."""
         topic, has_subscription, subscription = name.partition(_MARK)
         return self.get(topic, subscription if has_subscription else None)
 

@@ -1,7 +1,14 @@
-"""The states of an acquire request, from its first try to its response.
+"""The state machine of an acquire request, from its first attempt to its response.
 
-The locks of one partition are a group: one script call grants all of them or none. Groups are taken one after the other
-(see `grouped`). A single lock is a group of one.
+The requested locks of one partition form a group, and one script call grants all of them or none. A single lock is a
+group of one. The request takes its groups one after the other (see `grouped`), in these states:
+
+* `trying`: it asks for the next group without waiting.
+* `waiting`: it waits in the wait queues of that group.
+* `checking`: it has got the last of several groups, and verifies that the earlier leases still run.
+* `restarting`: one of those leases has ended, so it releases all locks and starts over.
+
+This module decides what happens next. `Claim` makes the calls to Redis.
 """
 
 import asyncio
@@ -31,16 +38,18 @@ TRANSITIONS: dict[State, dict[Event, State]] = {
 
 _WAITED_FOR = ("lock_held", "lock_quarantine")
 _LOSSES_MAX = 3
-"""Number of times that all locks are taken without a wait in between, if leases end meanwhile."""
+"""How many times in a row the final check may find an ended lease before the request fails with LockLost. A wait resets
+the count.
+"""
 
 
 class Acquisition:
-    """Takes a claim through the states. Each state has one step, which gives the event that ends it."""
+    """Runs one acquire request. Each state has one action, which returns the event that selects the next state."""
 
     _refused: Reply
     """The latest refusal."""
     _deadline: float
-    """End of the wait, a time of the event loop."""
+    """When the wait ends, by the event loop's clock."""
     _waiting_since: float | None = None
     _losses = 0
 
@@ -72,7 +81,8 @@ class Acquisition:
                 claim.roll_back_later()
                 raise
             if self._waiting_since is None:
-                claim.is_next_group_pending = False  # the call was refused, and the request has no place in a queue
+                # The call was refused, and the request has joined no wait queue, so this group needs no withdrawal.
+                claim.is_next_group_pending = False
             await claim.roll_back(error)
             raise
         if state == "refused":
@@ -84,7 +94,7 @@ class Acquisition:
         return [hold for result in claim.taken for hold in result.holds]
 
     async def _advance(self, state: State, pause_at: State | None = None) -> State:
-        """Go from state to state, up to the end or to `pause_at`."""
+        """Run the state machine until it reaches a final state or `pause_at`, and return that state."""
         while state in TRANSITIONS and state != pause_at:
             match state:
                 case "trying":
@@ -99,7 +109,7 @@ class Acquisition:
         return state
 
     async def _advance_from_waiting(self) -> State:
-        """The part of the request that is cancelled if its caller disconnects."""
+        """Run the request from its first wait to its end. This part is cancelled if the client disconnects."""
         self._waiting_since = steady_s()
         self._deadline = asyncio.get_running_loop().time() + self._claim.request.timeout
         self._claim.identify()

@@ -1,4 +1,8 @@
-"""What one acquire request has in Redis, and the calls that change it: its grants, and its places in wait queues."""
+"""The grants and wait queue entries that one acquire request has in Redis, and the calls that change them.
+
+The locks of a request are divided into groups, one for each partition. `Acquisition` calls a `Claim` to ask for the
+next group, to renew the groups that it already has, and to roll everything back if the request fails.
+"""
 
 import asyncio
 import math
@@ -29,7 +33,7 @@ ACQUIRE = Script("lock.acquire", rank=Rank.BEGINNING)
 WAIT = Script("lock.wait")
 
 _RENEWED_AFTER = 1 / 3
-"""Part of a lease after which it is renewed, as clients are advised to do."""
+"""The fraction of a lease after which the node renews it while the request is taking further groups."""
 _KEPT_BEYOND_WAIT_MS = 60_000
 _ROLLBACK_FAILED = "some of the locks were granted, and Redis did not respond when they were released again"
 
@@ -55,7 +59,10 @@ class Claim:
         detail: bytes = b"",
         is_reentrant: bool = False,
     ) -> None:
-        """`detail` has the options of a single lock (lua/lock/lib/grant). Raises FieldInvalid, LongLeaseRefused."""
+        """Prepare the request without calling Redis. Raises FieldInvalid, LongLeaseRefused.
+
+        `detail` has the encoded options of a request for a single lock (see lua/lock/lib/grant).
+        """
         self._context = context
         self.groups = groups
         self.request = request
@@ -65,18 +72,20 @@ class Claim:
         self._is_reentrant = is_reentrant
         self._owner = encode_name("owner", request.owner)
         self._caller_id = system_calls.token().encode() if identity.fingerprint else b""
-        """Identifies this attempt of the request. A repeat has the same request id but another caller id."""
+        """Identifies this attempt of the request. A retry has the same request id but another caller id, so that
+        withdrawing one attempt does not revoke a grant that the other has received.
+        """
         self._waiter = b"0"
-        """Id of the request in the wait queues. A repeat has the same id, whichever node it goes to."""
+        """The request's id in the wait queues. A retry has the same id, whichever node it goes to."""
         self.taken: list[LeaseResult] = []
         """For each group that the request holds, the latest script result for its leases."""
         self.is_next_group_pending = False
-        """Whether Redis may have a grant or places for the next group."""
+        """Whether Redis may have a grant or wait queue entries for the next group, which a rollback must remove."""
         self.positions: dict[bytes, int] = {}
-        """Last places in the queues, after a wait that ended without the lock."""
+        """The request's last position in each lock's wait queue, which is reported if the wait times out."""
         if len(groups) > 1 or len(groups[0]) > 1 or is_reentrant:
             self.identify()
-        if REFUSED_FROM.get():  # the memory class is LONG_LEASE
+        if REFUSED_FROM.get():  # this is set only if the request asks for a long lease (see api/memory_classes.py)
             for locks in groups:
                 text_bytes = sum(len(lock.name_in_keys) + len(self._owner) + len(detail) for lock in locks)
                 context.scripts.take_long_leases(locks[0].partition, len(locks), text_bytes)
@@ -86,10 +95,10 @@ class Claim:
         return self.groups[len(self.taken)]
 
     def identify(self) -> None:
-        """Give the request an identity if it has none.
+        """Derive the request's waiter id, and generate a request id if the client has sent none.
 
-        Every request that waits, is re-entrant or takes several locks needs one: if a response is lost, its locks must
-        be found again or rolled back.
+        Every request that waits, is re-entrant or takes several locks needs these ids. If a script's reply is lost,
+        they let the node find the grant again, or roll it back.
         """
         keep_ms = round(self.request.timeout * 1000) + _KEPT_BEYOND_WAIT_MS if len(self.groups) > 1 else SESSION_MS
         if not self._identity.fingerprint:
@@ -103,11 +112,15 @@ class Claim:
     # Asking for the next group
 
     def may_join_at_once(self) -> bool:
-        """Whether a first try can be left out: others wait here for the lock, so it would be refused.
+        """Whether the request may skip `lock.acquire` and join the wait queue directly, which saves a script call.
 
-        A try is still made where it may have another outcome than a wait. It is made while Redis is busy, because only
-        a try is held back then. And it is made if responses wait for replicas: without it, the request would pass
-        earlier ones at other nodes.
+        If other requests on this node already wait for the lock, `lock.acquire` would only be refused. It is still
+        called in these cases:
+
+        * The request is re-entrant, not exclusive, or for several locks, so the two scripts may decide differently.
+        * Redis is busy. The node applies back pressure to `lock.acquire`, but not to `lock.wait`.
+        * Responses wait for replicas. The request could then overtake earlier ones that are still in `lock.acquire` on
+          other nodes.
         """
         context, lock = self._context, self.groups[0][0]
         if not context.waiting.may_follow_others(lock) or self.request.timeout <= 0:
@@ -129,7 +142,8 @@ class Claim:
                     break
                 can_share = reply.mode == "shared" and self._mode == "shared"
                 is_blocked_by_holders = reply.mode and not can_share
-                # If nobody waits after a hand-over, only waiters of dead nodes were in the way.
+                # The lock may be available, but have waiters. A hand-over removes the waiters of dead nodes, and
+                # returns how many are left. If none is left, the request tries again.
                 if is_blocked_by_holders or await waiting.hand_over(locks[reply.number - 1]):
                     break
         finally:
@@ -139,7 +153,7 @@ class Claim:
 
     @contextmanager
     def queued(self, deadline: float, access: Access) -> Iterator[QueuedRequest[LeaseResult]]:
-        """The request as a waiter for the next group. Raises NodeStopping, LockWaitersFull."""
+        """Register the request on this node as a waiter for the next group. Raises NodeStopping, LockWaitersFull."""
         locks, waiting, waiter = self.next_group, self._context.waiting, self._waiter
 
         def ask(wait_ms: int) -> Awaitable[LeaseResult]:
@@ -158,7 +172,10 @@ class Claim:
             self.is_next_group_pending = queued.leave()
 
     async def _call(self, script: Script, locks: Group, **more: Any) -> LeaseResult:
-        """Call a script that grants. Raises NoDelegation, LeaseNotCovered, OutcomeUnknown, or store errors."""
+        """Call `lock.acquire` or `lock.wait`. Raises NoDelegation, LeaseNotCovered, OutcomeUnknown, or store errors.
+
+        If the reply names a hold that an operator has force-released, this releases it in Redis and calls again.
+        """
         context = self._context
         if context.scripts.may_evict(locks[0].partition):
             more["guard"] = 1
@@ -185,15 +202,19 @@ class Claim:
         for hold in forced:
             await release_holds(context, (hold.keys,), self._owner, (hold.token,), whole=True)
         if self.request.request_id is None and self._is_reentrant and script is ACQUIRE:
-            self._identity = NOT_REPEATED  # its outcome is the entry into the hold that has ended
+            # The next call needs a new request id, because the outcome under the old id refers to the ended hold.
+            self._identity = NOT_REPEATED
             self.identify()
         return await self._call(script, locks, **more)
 
     def _ended_by_force(self, holds: Sequence[Hold]) -> list[Hold]:
-        """The holds that an operator had ended. A repeat or a re-entry may find one again, after a failover."""
+        """Return those of the holds that an operator has force-released.
+
+        A failover can bring such a hold back into Redis, where a retry or a re-entrant request finds it.
+        """
         return [hold for hold in holds if self._context.forced.has_ended(hold.keys.lock, hold.token)]
 
-    # Keeping the groups that are taken
+    # Renewing the groups that the request already holds
 
     def renewal_in_s(self) -> float:
         if not self.taken:
@@ -203,7 +224,7 @@ class Claim:
 
     def may_have_lost_some(self, *, has_waited: bool) -> bool:
         """Whether leases that were taken first may have ended, through a loss of data or because time has passed."""
-        # For a repeated request Redis renews nothing and reports the remaining times.
+        # If all leases are shorter than requested, this is a retry, for which Redis only reports the remaining times.
         is_repeat = all(result.ttl_ms < self.request.ttl_ms for result in self.taken)
         return self._spans_generations() or (not is_repeat and (has_waited or self.renewal_in_s() <= 0))
 
@@ -211,7 +232,10 @@ class Claim:
         return any(result.generation != self._context.scripts.generation for result in self.taken)
 
     async def renew(self) -> bool:
-        """Renew all leases in one generation. Returns False if one of them has ended."""
+        """Renew the leases of all groups taken so far. Returns False if one of them has ended.
+
+        If a new generation begins meanwhile, Redis may have lost data, so all leases are renewed again.
+        """
         while True:
             results = await asyncio.gather(*(self._renew(*_locks_and_tokens(result.holds)) for result in self.taken))
             if not all(result.is_ok for result in results):
@@ -228,26 +252,31 @@ class Claim:
     # Rollback
 
     async def leave_queues(self) -> None:
-        """Give up only the places. So the grant of a last try stays, even if Redis handles this call later."""
+        """Leave the wait queues of the next group after a timeout, and record the request's positions in them.
+
+        This revokes no grant. The request tries once more afterwards, and a lock that it gets then must stay even if
+        Redis executes this call late.
+        """
         if self.is_next_group_pending:
             locks = self.next_group
             places = await leave_queues(self._context, locks, owner=self._owner, waiter=self._waiter)
             self.positions.update({lock.lock: place for lock, place in zip(locks, places, strict=False) if place})
 
     def roll_back_later(self) -> None:
-        """Roll back all grants and queue places in the background, for a caller that has disconnected or that got
-        OutcomeUnknown."""
+        """Start the rollback in the background, because the client has disconnected or the outcome is unknown."""
         if self.taken or self.is_next_group_pending:
             self._context.waiting.rollbacks.start(self._withdraw_all())
 
     async def roll_back(self, because: SimpulError | None = None) -> None:
-        """Roll back all grants and queue places. Raises OutcomeUnknown if some of it may still be held."""
+        """Release all grants and leave all wait queues. Raises OutcomeUnknown if a lock may still be held."""
         if (self.taken or self.is_next_group_pending) and not await self._withdraw_all():
             raise OutcomeUnknown(reason=_ROLLBACK_FAILED) from because
 
     async def _withdraw_all(self) -> bool:
-        """Returns False if a grant may still be held. Its withdrawal is then repeated later, so the request must not
-        ask for these locks again."""
+        """Withdraw the request from every group that it has asked for. Returns False if a grant may still be held.
+
+        A failed withdrawal is retried in the background, so the request must not ask for these locks again.
+        """
         to_withdraw = [_locks_and_tokens(result.holds) for result in self.taken]
         held_groups = len(self.taken)
         if self.is_next_group_pending and self._identity.fingerprint:
@@ -260,7 +289,8 @@ class Claim:
                 for locks, tokens in to_withdraw
             )
         )
-        # Nothing is held of a pending group, or the call that asked for it has already reported an unknown outcome.
+        # The pending group does not count. Either it was not granted, or the call that asked for it has already
+        # reported an unknown outcome.
         return all(are_withdrawn[:held_groups])
 
     async def _undo(self, holds: Sequence[Hold]) -> None:

@@ -1,4 +1,8 @@
-"""Calls that end holds or give up places in wait queues. The node notes each end, so that the hold is not restored."""
+"""Script calls that release holds or remove a request from wait queues.
+
+The node records each release. After Redis has lost data, the leader restores holds from the nodes' records, and it must
+not restore a hold that was released.
+"""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -25,7 +29,9 @@ class Ending(NamedTuple):
     holds: int = -1
     """Number of times that the owner still holds the lock; -1 unless the hold is re-entrant."""
     long_token: int = 0
-    """Token of the hold, if its lease was long or the request named an earlier token; otherwise 0."""
+    """The hold's token if its lease was longer than 60 s, or if the request named a token from before an upgrade.
+    Otherwise 0.
+    """
 
 
 _PLAIN_ENDING = Ending()
@@ -35,9 +41,9 @@ class Withdrawn(NamedTuple):
     """Result of withdrawing a request."""
 
     positions: tuple[int, ...]
-    """Places that the request had in the queues, 0 for none."""
+    """The request's position in each lock's wait queue, counted from 1, or 0 if it was not in that queue."""
     hold_stays: bool
-    """Whether its hold stays, because the owner has used the hold since and relies on it."""
+    """Whether the granted hold was left intact, because its owner has used it since and relies on it."""
 
 
 async def release_holds(
@@ -65,7 +71,8 @@ async def release_holds(
     if not reply.is_ok:
         raise RequestIdReused(request_id=identity.key_suffix.decode())
     endings: list[Ending] = reply.endings or [_PLAIN_ENDING]
-    if not reply.is_repeat:  # otherwise the owner may have acquired the locks again since
+    # A retry records nothing, because the owner may have acquired the locks again since the first attempt.
+    if not reply.is_repeat:
         exits = 0 if whole else reply.exits if reply.endings else 1
         known = reply.token or tokens[0], *tokens[1:]
         _note_endings(context, locks, owner, known, endings, exits=exits, fingerprint=identity.fingerprint)
@@ -82,12 +89,10 @@ async def withdraw(
     caller: bytes = b"",
     tokens: Sequence[int] = (),
 ) -> Withdrawn:
-    """Withdraw a request.
+    """Remove an abandoned request from its wait queues, and release what it was granted. Raises store errors.
 
-    The grant ends unless another caller of the same request also received it in a response. `tokens` are those of the
-    grant, if known.
-
-    Raises store errors.
+    `caller` identifies this attempt of the request. The grant stays if another attempt has also received it, or if the
+    owner has used the hold since. `tokens` are the tokens of the grant, if they are known.
     """
     reply: Reply = await context.scripts.call(
         WITHDRAW,
@@ -107,8 +112,10 @@ async def withdraw(
 
 
 async def leave_queues(context: LockContext, locks: Group, *, owner: bytes, waiter: bytes) -> tuple[int, ...]:
-    """Give up the places in the queues, but no grant, and return the places. If Redis does not respond, this is
-    repeated later, and the result is empty."""
+    """Remove a request from its wait queues without releasing any grant, and return the positions that it had.
+
+    If the call fails, it is retried in the background, and the result is empty.
+    """
     places: list[tuple[int, ...]] = []
 
     async def leave() -> None:
@@ -128,7 +135,10 @@ def _note_endings(
     exits: int,
     fingerprint: bytes = b"",
 ) -> None:
-    """Note releases that a script has just made. `exits`: how often the hold was released at least; 0 = completely."""
+    """Add the releases that a script has just made to this node's lease records.
+
+    `exits` is a lower bound for how many times the hold has been released, or 0 if it was released completely.
+    """
     for lock, known, ending in zip(locks, tokens, endings, strict=True):
         token = ending.long_token or known or context.leases.token_of(lock.lock, owner)
         if ending.outcome != OK or not token:

@@ -1,19 +1,19 @@
-"""Calls that grant, renew or change holds, with the check that this node may confirm the lease to a client.
+"""Script calls that grant, renew or change holds, with the check that this node may confirm the lease to a client.
 
-After a loss of data, the leader restores the leases that the nodes have recorded. For an unreachable node, it assumes
-the longest lease that the node's delegation allows.
+When Redis may have lost data, the leader begins a new generation, and restores the leases that the nodes have recorded.
+For an unreachable node, it assumes the longest lease that the node's delegation allows. A delegation is a node's
+time-limited right to grant locks. See docs/internals.md#why-a-lock-has-one-holder.
 
-So a node may confirm a lease on two conditions. It recorded the lease in the same generation in which it called
-Redis, and its delegation covers the lease. Check and record are one step: nothing is awaited between them.
+So a node confirms a lease only if no new generation has begun since it called Redis, and its delegation covers the
+lease. It checks both and records the lease without awaiting anything in between.
 
-A script that grants gets the highest token that this node knows in the partition, or the first token of the generation.
-If the counter in Redis is lower, its data went back in time, and the script grants nothing (see
-simpul_server/decisions/node/rollback.py).
+If that check fails, the node renews the lease or repeats the call, and checks again. If the node still cannot confirm a
+new grant, it releases the lock and rejects the request. The response is `outcome_unknown` if that release may have
+failed. An unconfirmed renewal, upgrade or downgrade is not undone, so its response is always `outcome_unknown`.
 
-If the check after the reply fails, the node renews the lease or repeats the call, and checks again. If the node still
-cannot confirm a new grant, it releases the lock and rejects the request. The response is `outcome_unknown` if that
-release may have failed. An unconfirmed renewal, upgrade or downgrade is not undone, so its response is always
-`outcome_unknown`.
+A script that grants also gets the highest token that this node knows in the partition, or the first token of the
+generation. If the token counter in Redis is lower, Redis was rolled back to older data, and the script grants nothing
+(see simpul_server/decisions/node/rollback.py).
 """
 
 from collections.abc import Awaitable, Callable, Sequence
@@ -34,8 +34,7 @@ from simpul_server.store.scripts.script_reply import Record, Reply
 RENEW = Script("lock.renew", rank=Rank.ENDING)
 
 ROUNDS_MAX = 3
-"""Number of times that a call is sent if a new generation begins each time before this node can confirm the
-holds."""
+"""The most times that a call is made. It is repeated if a new generation begins before the holds are confirmed."""
 
 
 class Hold(NamedTuple):
@@ -44,19 +43,18 @@ class Hold(NamedTuple):
     keys: LockKeys
     token: int
     ttl_ms: int
-    """Milliseconds for which the owner may rely on the hold, counted from sending the call. 0 means that it is just
-    ending."""
+    """Milliseconds for which the owner may rely on the hold, counted from sending the call, or 0 if it is expiring."""
     mode: str = "exclusive"
     details: HoldDetails = PLAIN
 
 
 class LeaseResult(NamedTuple):
-    """Reply of a script, with the holds. There are none if the script refused."""
+    """A script's reply, and the holds that it describes. `holds` is empty if the script refused."""
 
     reply: Reply
     holds: list[Hold]
     sent_at: float
-    """Time when the call was sent (simpul_server.runtime.clock). The leases run from this time or later."""
+    """When the call was sent, by `steady_s`. The leases began at this time or later."""
     generation: int
 
     @property
@@ -70,7 +68,7 @@ class LeaseResult(NamedTuple):
 
 
 Undo = Callable[[Sequence[Hold]], Awaitable[None]]
-"""Rolls back a grant. Raises SimpulError if it may still exist."""
+"""A function that rolls back a grant. It raises SimpulError if the grant may still exist."""
 
 
 async def call_and_record_leases(
@@ -88,8 +86,9 @@ async def call_and_record_leases(
 ) -> LeaseResult:
     """Run a script that grants, renews or changes holds of one owner, and record their leases.
 
-    Set `has_new_token` if the script issues tokens. Set `may_prove` if the script may proceed in a quarantine with
-    holds whose latest state Redis is known to have (`LockContext.is_proven`). `undo` is for grants only.
+    Set `has_new_token` if the script issues tokens. Pass `undo` if it grants locks. Set `may_prove` if it may work on
+    existing holds during a quarantine, the time after a data loss in which no new lock is granted. If the quarantine
+    refuses the call, it is then sent again, provided that the holds are proven (see `LockContext.is_proven`).
 
     Raises NoDelegation or LeaseNotCovered if nothing was changed or everything was rolled back. Raises OutcomeUnknown
     if Redis has changed a hold but this node may not confirm it. Also raises store errors.
@@ -125,7 +124,7 @@ async def call_and_record_leases(
 
 def read_holds(reply: Reply, locks: Group, requested_ms: int) -> list[Hold]:
     """The holds in a reply of lua/lock/lib/grant. `requested_ms` is the length of the requested lease."""
-    if not reply.ttl_ms:  # the short reply, for one plain exclusive hold
+    if not reply.ttl_ms:  # for one exclusive hold without options, the script replies with only the token
         return [Hold(locks[0], reply.token, requested_ms)]
     return [_hold(lock, record) for lock, record in zip(locks, (reply, *reply.others), strict=True)]
 
@@ -138,7 +137,7 @@ def _hold(lock: LockKeys, record: Reply | Record) -> Hold:
     holds, permits, limit, hold_left_ms = map(int, numbers)
     if b"," in last:
         first_token, exits, last_release = last.split(b",")
-    else:  # the scripts of release 0.1.0 have a flag there
+    else:  # the scripts of release 0.1.0 send a flag instead of these three values
         first_token, last_release = 0, b""
         exits = UNCOUNTED if holds else 0
     details = HoldDetails(holds, permits, limit, hold_left_ms, int(first_token), int(exits), last_release)
@@ -146,8 +145,11 @@ def _hold(lock: LockKeys, record: Reply | Record) -> Hold:
 
 
 def record_leases(context: LockContext, owner: bytes, result: LeaseResult, requested_ms: int = 0) -> bool:
-    """Record the leases if this node may confirm them, and return whether it may. Not a coroutine, so that check and
-    record are one step."""
+    """Record the leases if this node may confirm them to the client, and return whether it may.
+
+    This must not become a coroutine. If a generation began between the check and the record, the leader could restore
+    the holds without this lease.
+    """
     if context.scripts.generation != result.generation:
         return False
     for hold in result.holds:
@@ -172,7 +174,8 @@ async def _renew_until_covered(
     locks = tuple(hold.keys for hold in holds)
     tokens = tokens_of([hold.token for hold in holds])
     keys = keys_of_others(locks)
-    # A renewal shows that a new hold is still there. It does not show that Redis has kept the change of an older one.
+    # A successful renewal proves that a new hold has survived. It does not prove that Redis has kept a change to an
+    # older hold, such as a re-entry or an upgrade, so that call is sent again in a new generation.
     is_new = undo is not None and holds[0].details.holds <= 1
     try:
         while True:
@@ -208,6 +211,5 @@ async def _undo(undo: Undo | None, holds: Sequence[Hold]) -> None:
 
 
 def client_ms(node_s: float) -> int:
-    """Milliseconds that a client's clock has counted at least while this node measured `node_s`. The client's clock may
-    be slower."""
+    """Convert seconds on this node's clock to the fewest milliseconds that a slower client clock may have counted."""
     return int(node_s * 1000 * (1 - CLOCK_DRIFT_MAX) / (1 + CLOCK_DRIFT_MAX))

@@ -18,7 +18,7 @@ from simpul_server.store.scripts.script_reply import Reply
 
 
 def refusal(resource: str, reply: Reply, request_id: str | None, position: int | None = None) -> SimpulError:
-    """`position` is the last place of the request in the wait queue."""
+    """Build the error for a script's refusal. `position` is the request's last position in the wait queue."""
     make: dict[str, Callable[[], SimpulError]] = {
         "lock_held": lambda: _lock_held(resource, reply, position),
         "lock_quarantine": lambda: LockQuarantine(resource=resource, left_ms=reply.left_ms, holders=[]),

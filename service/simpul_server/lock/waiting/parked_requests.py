@@ -1,11 +1,14 @@
-"""Requests that wait on this node until their lock is granted.
+"""Tracks the requests that are parked on this node, which means that they stay open while they wait for a lock.
 
-Redis has one wait queue for each lock, shared by all nodes. This module knows which request on this node to wake. The
-script that ends a hold also notifies the node of the first waiter that it is its turn. The request then takes the lock.
+Redis has one wait queue for each lock, shared by all nodes. The script that ends a hold notifies the node of the first
+waiter. This is called a hand-over. This module then wakes that request, which calls Redis to take the lock.
 
-Nothing is polled. Each queue has one timer on this node, for the time when the lease of the hold ends. A waiter stays
-in the queue as long as the session of its node is valid. The node renews its session once a second, with one call for
-each partition. The reply also names the waiters whose turn it is, in case a message was lost.
+No script runs when a lease merely expires. So this node keeps a timer for each lock that its requests wait for, and
+calls `lock.hand_over` when the holder's lease ends. It does not poll the locks.
+
+A waiter stays in the queue only while its node has a session in Redis, so that a dead node's waiters block nobody. The
+node renews its session once a second in each partition where it has waiters. The reply also names the waiters that were
+notified, in case a message was lost.
 """
 
 import asyncio
@@ -34,23 +37,33 @@ RENEW_SESSION = Script("lock.renew_session")
 HAND_OVER = Script("lock.hand_over")
 
 SESSION_MS = 10_000
-"""Time after which the session of an unresponsive node ends, and its waiters lose their places. Long enough for a
-failover of Redis to a replica."""
+"""How long a session lasts without a renewal. After that, the node's waiters are dropped from the wait queues.
+
+It is long enough to outlast a failover of Redis to a replica.
+"""
 SESSION_SURE_S = SESSION_MS / 1000 - 2.0
-"""If no renewal was acknowledged for this long, the session may have ended. A renewal whose response was lost may then
-have begun a new one."""
+"""How long after its last acknowledged renewal a session is certain to exist.
+
+After that, the node assumes that the session has expired, even if Redis does not report it as new. A renewal whose
+reply was lost may have created it again.
+"""
 RENEWED_EVERY_S = 1.0
-"""Shorter than the time for which a turn may stay unused (lua/lock/lib/wait_queue). If a message is lost, the waiter is
-only late and keeps its turn."""
+"""The interval between session renewals.
+
+It is shorter than the time that a notified waiter has to take the lock (lua/lock/lib/wait_queue). So a waiter whose
+wake-up message was lost still learns of it in time.
+"""
 STEPS_PER_ITERATION = 32
-"""Number of locks that are handed over, or of requests that call Redis again, in one event-loop iteration."""
+"""The most hand-overs and wake-ups in one event-loop iteration, so that a burst does not block other requests."""
 RETRY_DELAY_S = 1.0
 """Pause before the next attempt if Redis refused a hand-over."""
 _MARGIN_S = 0.001
-"""Safety margin, because Redis ends a lease within the millisecond after its time."""
+"""Added to the timer for the end of a lease, because Redis may expire the lease up to a millisecond later."""
 EVERY = b"*"
-"""Published with a prefix of keys instead of a single key. It means that the quarantine of all these locks has ended or
-was shortened."""
+"""Marks a wake-up message that has a prefix of Redis keys instead of one lock's key.
+
+Scripts publish it when they end or shorten a quarantine, the time after a data loss in which no lock is granted.
+"""
 
 
 @dataclass(eq=False)
@@ -64,17 +77,17 @@ class Parked:
     """Sequence number of the request on this node."""
     access: Access = ANYBODY
     is_standby: bool = False
-    """See `ReportedWait.is_standby`."""
+    """Whether the request has the longest possible timeout, as a standby in a leader election does."""
     is_queued: bool = False
-    """Whether the request has its places in the queues, as far as this node knows."""
+    """Whether the request is in its wait queues in Redis, as far as this node knows."""
     positions: tuple[int, ...] = ()
-    """Positions in its queues. They only improve, unless the request lost its places and joined again."""
+    """The request's position in each wait queue. A position rises only if the request was dropped and joined again."""
     shares_places: bool = False
-    """Whether a retry of the request has waited here at the same time."""
+    """Whether another attempt of the request has waited on this node at the same time, with the same queue entries."""
     behind: bytes = b""
-    """The request before it in the queue of its first lock, if that is known."""
+    """The id of the waiter just ahead of this request in the queue of its first lock, or empty if it is unknown."""
     is_next: bool = False
-    """Whether it seems to be first in that queue. See `Waiting.expect_release`."""
+    """Whether the request is probably first in that queue. See `Waiting.expect_release`."""
     _wakeup: Wakeup = field(default_factory=Wakeup)
     _refusal: SimpulError | None = None
 
@@ -117,12 +130,12 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         self._wait_reporter = wait_reporter
         self.session = system_calls.token().encode()
         self.channel = keys.wake_channel + b":" + self.session
-        """Channel on which this node learns that it is the turn of one of its waiters."""
+        """The Pub/Sub channel on which scripts notify this node's waiters."""
         self._queues: dict[bytes, _LocalQueue] = {}
         self._by_waiter: dict[bytes, list[Parked]] = {}
         self._tries_in_flight: dict[bytes, int] = {}
         self._renewed_at: dict[Partition, float] = {}
-        """When the last acknowledged renewal was sent, or when the first request began to wait."""
+        """For each partition, when the last acknowledged session renewal was sent, or else when renewals began."""
         self._renew_requested = asyncio.Event()
         self._has_waiters = asyncio.Event()
         self.rollbacks = Rollbacks()
@@ -151,12 +164,16 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
     # Registering and removing requests
 
     def may_follow_others(self, lock: LockKeys) -> bool:
-        """Whether requests wait here for the lock, none has yet to join them, and there is room for one more."""
+        """Whether a new request may queue directly behind the requests that wait on this node for the lock.
+
+        It may not if none waits, or if this node accepts no more waiters. Nor may it while another request's
+        `lock.acquire` is in flight, because it would overtake that request.
+        """
         is_next_in_order = lock.lock in self._queues and lock.lock not in self._tries_in_flight
         return is_next_in_order and self._count < self._parked_max and not self._is_closed
 
     def count_try(self, locks: Group, step: int) -> None:
-        """Note that a request asks for these locks without a place in their queues (1), or has its response (-1)."""
+        """Count the `lock.acquire` calls in flight for these locks. `step` is 1 before a call, and -1 after it."""
         for lock in locks:
             if count := self._tries_in_flight.pop(lock.lock, 0) + step:
                 self._tries_in_flight[lock.lock] = count
@@ -183,7 +200,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         return parked
 
     def joined(self, parked: Parked, positions: tuple[int, ...], behind: bytes) -> None:
-        """Note that the request is in its queues, at these positions."""
+        """Record the request's queue positions. If it has newly joined, report its wait for deadlock detection."""
         has_kept_places = parked.is_queued and not any(map(gt, positions, parked.positions))
         parked.is_queued, parked.positions = True, positions
         if not has_kept_places:
@@ -194,8 +211,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             self._wait_reporter.began(wait)
 
     def leave(self, parked: Parked) -> bool:
-        """Remove a request. Returns False if a retry of it also waits on this node, because the retry has the same
-        places in the queues."""
+        """Unregister a request. Returns False if another attempt of it still waits here and needs the queue entries."""
         for lock in parked.locks:
             queue = self._queues[lock.lock]
             queue.parked.remove(parked)
@@ -215,7 +231,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         return not others
 
     def close(self) -> None:
-        """End all waits, because the node stops. Each request gives up its places."""
+        """End all waits with NodeStopping. Each request then removes itself from its wait queues."""
         self._is_closed = True
         for queue in self._queues.values():
             for parked in queue.parked:
@@ -224,8 +240,10 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
     # Messages from Redis
 
     def on_notice(self, message: bytes) -> None:
-        """Handle a message to a waiter. `waiter ` means that it is its turn. `waiter why` means that its wait was ended
-        because of a deadlock."""
+        """Handle a script's message for one waiter, which begins with the waiter's id and a space.
+
+        If nothing follows, the waiter may take its lock. Otherwise the rest describes the deadlock that ended its wait.
+        """
         waiter, _, why = message.partition(b" ")
         for parked in self._by_waiter.get(waiter, ()):
             if why:
@@ -234,8 +252,10 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
                 self._throttle.call(parked.wake)
 
     def on_wake(self, message: bytes) -> None:
-        """Handle the key of a lock that becomes free earlier than announced, or a prefix of keys whose quarantine has
-        changed."""
+        """Handle a message that locks may become available earlier than their timers expect.
+
+        The message is the Redis key of one lock, or `EVERY` followed by a prefix of such keys.
+        """
         if not message.startswith(EVERY):
             self.start_hand_over(message)
             return
@@ -248,8 +268,10 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         self._renew_requested.set()
 
     def begin_anew(self) -> None:
-        """Rebuild the queues for a new generation, because Redis may have lost them. Each node's requests join again in
-        their order of arrival."""
+        """Make all requests join their wait queues again, in their order of arrival on this node.
+
+        This is called when a new generation begins, because Redis may have lost the queues.
+        """
         for queue in self._queues.values():
             for parked in queue.parked:
                 parked.is_queued = False
@@ -258,8 +280,11 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
     # Handing over
 
     def expect_release(self, lock: LockKeys) -> None:
-        """Call this just before a release is sent. If the next request seems to wait here, its call follows the release
-        without waiting for the notice. A wrong guess costs one call, and is made only once for each request."""
+        """Wake the lock's next waiter early if it is probably on this node. Call this just before sending a release.
+
+        The waiter's call then reaches Redis right behind the release, which saves a round trip. A wrong guess costs one
+        call, so the guess is not repeated for the same request.
+        """
         queue = self._queues.get(lock.lock)
         if queue is not None and (first := queue.parked[0]).is_next:
             first.is_next = False
@@ -289,8 +314,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             self._hand_over_failures.succeeded(lock.lock.decode())
 
     async def hand_over(self, lock: LockKeys) -> int:
-        """Notify the next waiter in the queue if the lock is free. Returns how many still wait. Raises store
-        errors."""
+        """Notify the next waiter if the lock is free, and return how many still wait. Raises store errors."""
         reply: Reply = await self._scripts.call(HAND_OVER, lock)
         self.hand_over_in(lock.lock, reply.left_ms)
         return int(reply.waiters)
@@ -317,8 +341,11 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             )
 
     async def _renew_session(self, partition: Partition, queues: list[_LocalQueue]) -> None:
-        """Renew the session in a partition. `queues` are the queues of this partition. A request that joins a new queue
-        meanwhile needs no renewal."""
+        """Renew this node's session in a partition, and wake the requests that missed a message or left their queues.
+
+        `queues` are the partition's local queues at the start. A request that joins a new queue meanwhile needs no
+        renewal.
+        """
         now_s = asyncio.get_running_loop().time
         sent_at = now_s()
         try:
@@ -328,7 +355,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
                     RENEW_SESSION, partition, session=self.session, session_ms=SESSION_MS, cursor=cursor
                 )
                 cursor = reply.cursor
-                # If the session had ended, its waiters may have lost their places.
+                # If the session had expired, Redis may have dropped its waiters from the queues.
                 if reply.is_new or now_s() - self._renewed_at[partition] > SESSION_SURE_S:
                     for queue in queues:
                         for parked in queue.parked:
@@ -345,8 +372,8 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             self._renewal_failures.failed(error, f"partition {partition.number}")
             return
         self._renewal_failures.succeeded(f"partition {partition.number}")
-        # Requests without a place join the queues again, in their order of arrival on this node. Redis handles calls in
-        # the order in which they were sent.
+        # Requests that may have been dropped join the queues again. They keep their order of arrival on this node,
+        # because Redis executes calls in the order in which they were sent.
         missing = {parked for queue in queues for parked in queue.parked if not parked.is_queued}
         for parked in sorted(missing, key=lambda parked: parked.arrival):
             self._throttle.call(parked.wake)

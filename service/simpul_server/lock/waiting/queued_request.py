@@ -16,10 +16,10 @@ log = logging.getLogger("simpul.lock")
 
 WAITS = "lock_held"
 _RECHECK_INTERVAL_S = SESSION_MS / 1000
-"""Interval at which a request for several locks checks by itself whether it can take them.
+"""The interval at which a request for several locks tries to take them without having been woken.
 
-A queue announces a turn only once. The request would miss its turn if the lock then went to a holder from before a loss
-of data, or if the place in another queue was lost meanwhile.
+Each queue notifies its first waiter only once. That notification is wasted if the lock then goes to a hold that was
+restored after a data loss, or if the request was dropped from another queue meanwhile.
 """
 
 
@@ -31,10 +31,10 @@ class _HasReply(Protocol):
 Result = TypeVar("Result", bound=_HasReply)
 
 Attempt = Callable[[int], Awaitable[Result]]
-"""Takes the locks if it is the request's turn in all queues. Otherwise joins the queues for the given number of ms, or
-keeps the places there.
+"""A function that calls Redis once for a waiting request. It can safely be repeated.
 
-It can safely be repeated. If the locks are not taken, the reply is that of lua/lock/wait.
+It takes the locks if they are available to this request. Otherwise it joins the wait queues for the given number of
+milliseconds, or stays in them, and the reply is that of lua/lock/wait.
 """
 
 
@@ -49,8 +49,10 @@ class _Place(NamedTuple):
 
 
 _PLACES_OF_UPGRADE = (_Place(position=1, left_ms=1),)
-"""The reply to an upgrade has no places, because an upgrade is first in the queue. The hand-over that starts in 1 ms
-finds out when the other readers are gone."""
+"""The queue entry that is assumed for an upgrade, whose reply lists none because an upgrade is always first.
+
+`left_ms=1` makes the node call `lock.hand_over` at once, which reports when the remaining holds end.
+"""
 
 
 class QueuedRequest(Generic[Result]):
@@ -66,8 +68,10 @@ class QueuedRequest(Generic[Result]):
         access: Access,
         is_standby: bool,
     ) -> None:
-        """`deadline` is a time of the event loop. `access` belongs to the client. Raises NodeStopping,
-        LockWaitersFull."""
+        """Register the request as a waiter on this node. Raises NodeStopping, LockWaitersFull.
+
+        `deadline` is a time on the event loop's clock. `access` has the client's permissions.
+        """
         self._waiting = waiting
         self._locks = locks
         self._call = call
@@ -75,11 +79,13 @@ class QueuedRequest(Generic[Result]):
         self._recheck_at = math.inf
         self._first_call: _FirstCall = "unknown"
         self._parked = waiting.park(locks, waiter, owner, access, is_standby=is_standby)
-        self._parked.wake()  # it joins its queues at once
+        self._parked.wake()  # so that `wait_for_result` calls Redis at once, which joins the queues
 
     def leave(self) -> bool:
-        """Stop waiting. Returns whether the request must be withdrawn. That is not so if its first call changed
-        nothing, or if a retry of it waits on this node in the same places."""
+        """Stop waiting, and return whether the request must also be withdrawn from the queues in Redis.
+
+        No withdrawal is needed if the request never joined them, or if a retry on this node still uses its entries.
+        """
         is_last_in_its_places = self._waiting.leave(self._parked)
         may_be_queued = self._first_call != "refused" or self._parked.shares_places
         return is_last_in_its_places and may_be_queued
@@ -111,11 +117,13 @@ class QueuedRequest(Generic[Result]):
                 self._first_call = "refused" if error.changed_nothing else "unknown"
                 raise
             log.debug("will retry the wait for %r: %s", self._locks[0].lock, error.detail)
-            self._parked.is_queued = False  # so the session renewal wakes it again, once a second
+            self._parked.is_queued = False  # the next session renewal will wake the request again
             return None
         self._first_call = "executed"
         if result.reply.code == "lock_quarantine":
-            self._parked.is_queued = False  # a repeated request, whose grant is valid again after the quarantine
+            # This is a retry of a request that was granted before Redis lost data. Its grant is valid again after the
+            # quarantine, so each session renewal wakes it to ask again.
+            self._parked.is_queued = False
             return None
         if result.reply.code != WAITS:
             return result

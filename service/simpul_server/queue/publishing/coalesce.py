@@ -33,7 +33,10 @@ _decode_call = msgspec.json.Decoder(_TaskCall).decode
 
 
 def group_of(key: str, data: msgspec.Raw | str) -> str:
-    """Messages of one group replace each other. They have the same key, and call the same task or none."""
+    """Return a message's coalescing group: a hash of its ordering key and, if it is a job, its task.
+
+    A message can replace only a message of the same group.
+    """
     task = ""
     with suppress(msgspec.DecodeError, UnicodeDecodeError, RecursionError):  # the payload is no task call
         task = _decode_call(data).task
@@ -50,7 +53,10 @@ async def arguments(messages: list[OutgoingMessage], ids: list[str], field_prefi
 
 
 def subscriptions_refusal(messages: list[OutgoingMessage], field_prefix: str) -> FieldInvalid:
-    """Subscriptions share a payload, and one of them may have delivered it already."""
+    """Build the error for `coalesce` in a topic with subscriptions.
+
+    The subscriptions share one stored payload. It cannot be replaced, because one of them may have delivered it.
+    """
     position = next(position for position, message in enumerate(messages) if message.coalesce)
     field = field_prefix.format(position) + "coalesce"
     return FieldInvalid(field=field, reason="is not possible in a topic with subscriptions")

@@ -1,8 +1,8 @@
-"""Warn of published messages that expire before they are due.
+"""Warn of delayed messages that will expire before they are due, through their TTL or their topic's retention.
 
-The retention is read by a separate call, so the scripts that publish, and the outcomes that they keep, need not know.
-That call is pipelined before the write, and is never awaited: Redis replies in order, so its reply arrives first. If it
-does not, only the warning is lost.
+A separate script call reads the retention, so that the publishing scripts and their stored outcomes need not include
+it. That call is pipelined before the write, and is never awaited. Redis replies in order, so its reply normally arrives
+first. If it does not, only the warning is lost.
 """
 
 import asyncio
@@ -22,7 +22,8 @@ from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.script_call import Script
 
-RETENTION = Script("queue.retention", rank=Rank.BULK)  # it must not take the room of the write that follows
+# A BULK call does not count against the limit of calls in flight, so it cannot hold back the write that follows.
+RETENTION = Script("queue.retention", rank=Rank.BULK)
 _CLIENTS_LOOK_FOR = "expires before it is due"
 
 
@@ -30,12 +31,12 @@ class _Retention(NamedTuple):
     """The shortest retention among the queues of a topic."""
 
     now_ms: int = 0
-    """Redis time; 0 if it could not be read."""
+    """The time on the clock of Redis, or 0 if it could not be read."""
     duration_ms: int = 0
-    """0 if there is none."""
+    """The retention, or 0 if no queue has one."""
     subscription: str | None = None
     among: tuple[str, ...] = ()
-    """The subscriptions that the node knew when it read."""
+    """The subscriptions whose retentions were read. The result is ignored if they turn out to have changed."""
 
 
 def is_delayed(message: OutgoingMessage) -> bool:
@@ -45,7 +46,8 @@ def is_delayed(message: OutgoingMessage) -> bool:
 class ExpiryCheck:
     """Checks one request's messages for one topic. Call `start` before the write, and `warning` after it.
 
-    A write that does not fan out succeeds only in a topic without subscriptions, whichever ones this node remembers.
+    `fans_out` says whether the write goes to the topic's subscriptions. Any other write succeeds only if the topic has
+    none, so its check ignores the subscriptions that this node remembers.
     """
 
     def __init__(self, queues: QueueContext, topic: Topic, *, fans_out: bool) -> None:
@@ -59,7 +61,7 @@ class ExpiryCheck:
         return self._topic.subscriptions if self._fans_out else ()
 
     async def start(self) -> None:
-        """Send the read, or share one that is in flight. A busy Redis gets none."""
+        """Start reading the retention, or share a read that is in flight. No read is sent while Redis is busy."""
         scripts, topic = self._queues.scripts, self._topic
         among, read = topic.retention_read or ((), None)
         if read is None or read.done() or among != self._subscriptions:
@@ -68,7 +70,7 @@ class ExpiryCheck:
             read = background.finite(_read_retention(self._queues, topic, self._subscriptions), "reading a retention")
             topic.retention_read = self._subscriptions, read
         self._read = read
-        await asyncio.sleep(0)  # the task sends its call
+        await asyncio.sleep(0)  # lets the task send its call before the caller sends the write
 
     def warning(self, stored: Iterable[OutgoingMessage], access: Access = ANYBODY) -> str | UnsetType:
         """The warning for the first of the stored messages that expires before it is due.

@@ -1,4 +1,9 @@
-"""Publish to a topic, or to all its subscriptions if it has any."""
+"""Publish to a topic, or to all its subscriptions if it has any.
+
+Each subscription is a queue with its own Redis keys, and a script must be given all keys in advance. So the node sends
+the keys of the subscriptions that it remembers. If they are out of date, the script stores nothing and replies with the
+current subscriptions, and the node tries again.
+"""
 
 from collections.abc import Awaitable, Callable
 from typing import Any
@@ -14,8 +19,10 @@ PUBLISH = Script("queue.publish", needs_memory=True, rank=Rank.BEGINNING)
 FAN_OUT = Script("queue.fan_out", needs_memory=True, rank=Rank.BEGINNING)
 
 _ATTEMPTS_MAX = 4
-"""Number of attempts when the subscriptions change during a publish. After this many the publish gives up, and nothing
-is stored. The second attempt succeeds as long as one of the subscriptions that the first has found is left."""
+"""The most attempts of a publish while the subscriptions keep changing. After that, it fails with nothing stored.
+
+The second attempt succeeds unless all subscriptions that the first one reported have been removed.
+"""
 _Hook = Callable[[], Awaitable[None]]
 
 
@@ -33,10 +40,12 @@ class FanOut:
         def send() -> Awaitable[Reply]:
             nonlocal attempts
             attempts += 1
-            # queue.publish takes no lender, because every publish would pay for that argument.
+            # queue.fan_out also serves the rare publish with a `lender` (see publish.py), because one more argument of
+            # queue.publish would slow every publish down.
             if not topic.subscriptions and "lender" not in arguments:
                 return self._topics.call(PUBLISH, topic, request, **arguments)
-            # A retry has subscriptions that were read during this publish. Later ones need not get the messages.
+            # A retry uses subscriptions that were read during this publish. `is_fresh` makes the script accept them,
+            # because a subscription that was created since then need not get the messages.
             is_fresh = attempts > 1
             keys = self.queue_keys(topic)
             return self._scripts.call(FAN_OUT, topic, request, keys=keys, is_fresh=1 if is_fresh else b"", **arguments)
@@ -61,7 +70,6 @@ class FanOut:
         return reply
 
     def queue_keys(self, topic: Topic) -> list[bytes]:
-        """Keys of each queue that a publish writes to: those of the subscriptions, or of the topic itself if it has
-        none."""
+        """The Redis keys of the queues that a publish writes to: the topic's subscriptions, or else the topic."""
         queues = [self._topics.get(topic.name, name) for name in topic.subscriptions] or [topic]
         return [key for queue in queues for key in queue.queue_keys]

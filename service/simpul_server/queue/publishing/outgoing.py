@@ -15,30 +15,38 @@ from simpul_server.runtime.time_slices import TimeSlice
 
 DEAD_LETTER_CAUSE_HEADERS = ("dead-reason", "dead-attempts", "dead-consumer", "dead-error", "dead-traceback")
 HEADERS_OF_DEAD_LETTERS = frozenset(("dead-topic", "dead-subscription", "dead-id", *DEAD_LETTER_CAUSE_HEADERS))
-"""Headers of a dead letter that another topic sent here. Clients cannot publish them, because a redrive relies on them
-and scripts recognise such a letter by `dead-reason`."""
+"""The headers that a dead letter gets when it is moved to another topic.
+
+They are removed from the messages that clients publish, because a redrive relies on them, and because scripts recognize
+a moved dead letter by `dead-reason`.
+"""
 IN_MESSAGES = "messages[{}]."
-"""What errors put before the name of a message's field, with its position."""
+"""The prefix of a field's name in an error about one message of a batch, as in `messages[3].data`."""
 _encode = msgspec.json.Encoder().encode
 _pack = msgspec.msgpack.Encoder().encode
 
 
 class PublishOptions(msgspec.Struct, array_like=True, gc=False):
-    """The options of a message as scripts take them: a list that lua/queue/lib/publishing/options.lua names. Add new
-    ones at the end, and move the positions in lua/queue/lib/publishing/coalescing.lua. They are texts, not bytes,
-    because the packer in Lua has no type for bytes."""
+    """The options of a message, which scripts receive as a MessagePack list.
+
+    lua/queue/lib/publishing/options.lua names the positions in that list. Add a new option at the end, and shift the
+    positions in lua/queue/lib/publishing/coalescing.lua. Use `str` rather than `bytes`, because the MessagePack library
+    in Redis has no binary type.
+    """
 
     priority: int = 0
     ttl_ms: int = 0
     key: str = ""
     headers: str = ""
-    """As JSON; empty for none."""
+    """The headers as JSON, or an empty string if there are none."""
     keep_ms: int | None = None
 
 
 def arguments(prefix: str, message: OutgoingMessage, message_id: str) -> dict[str, Any]:
-    """Script arguments for one message, in the order of queue.publish_each. Raises FieldInvalid, PayloadTooLarge,
-    naming the field after `prefix`."""
+    """Build the script arguments for one message, in the order that queue.publish_each expects.
+
+    Raises FieldInvalid or PayloadTooLarge, with `prefix` before the name of the field.
+    """
     payload = check_payload(prefix + "data", message.data)
     options = options_of(prefix, message)
     packed = b"" if options is None else _pack([options])
@@ -51,8 +59,10 @@ async def batch_arguments(
     make_options: Callable[[str, OutgoingMessage], PublishOptions | None] | None = None,
     field_prefix: str = IN_MESSAGES,
 ) -> dict[str, Any]:
-    """Script arguments for several messages. Raises the same errors as `arguments`, with the position of the message
-    in `field_prefix`. `make_options` stands in for `options_of`."""
+    """Build the script arguments for several messages. Raises the same errors as `arguments`.
+
+    `field_prefix` is formatted with each message's position. If `make_options` is given, it replaces `options_of`.
+    """
     make_options = make_options or options_of
     batch: list[bytes] = []
     options: list[PublishOptions | None] = []
@@ -68,7 +78,7 @@ async def batch_arguments(
 
 
 def delay_of(prefix: str, message: OutgoingMessage) -> int:
-    """`delay_ms` for scripts, which take `deliver_at_ms` as a negative delay. Raises FieldInvalid."""
+    """Return the script argument `delay_ms`: the delay, or the negated `deliver_at_ms`. Raises FieldInvalid."""
     if not message.deliver_at_ms:
         return message.delay_ms or 0
     if message.delay_ms:
@@ -77,8 +87,7 @@ def delay_of(prefix: str, message: OutgoingMessage) -> int:
 
 
 def pack_texts(values: Sequence[bytes]) -> bytes:
-    """Pack texts as a MessagePack list, which scripts unpack. This costs Redis less time than as many single
-    arguments."""
+    """Pack strings as one MessagePack list, which costs Redis less time than a separate argument for each."""
     parts = [b"\xdd%b" % len(values).to_bytes(4, "big")]  # the type "array 32"
     for value in values:
         parts += (b"\xdb%b" % len(value).to_bytes(4, "big"), value)  # the type "str 32"
@@ -86,13 +95,12 @@ def pack_texts(values: Sequence[bytes]) -> bytes:
 
 
 def options_of(prefix: str, message: OutgoingMessage) -> PublishOptions | None:
-    """Options of a message; None if it has none.
+    """Check and return the options of a message, or None if it has none.
 
-    Headers of a dead letter are left out: a client that publishes a dead letter again copies all its headers.
-
-    `prefix` is put before the field name in an error. Raises FieldInvalid, PayloadTooLarge.
+    Dead-letter headers are dropped rather than refused, because a client that publishes a dead letter again copies all
+    its headers. Raises FieldInvalid or PayloadTooLarge, with `prefix` before the name of the field.
     """
-    if message.coalesce:  # /queue/publish sends these through coalesce.py
+    if message.coalesce:  # /queue/publish never gets here with this option, because coalesce.py clears it first
         raise FieldInvalid(field=f"{prefix}coalesce", reason="is not possible in a batch of jobs or an atomic group")
     if message.max_delay_ms:
         raise FieldInvalid(field=f"{prefix}max_delay_ms", reason="needs coalesce")

@@ -1,4 +1,9 @@
-"""Publish messages."""
+"""Publish one message or a batch. The request takes one of three routes to Redis:
+
+* A single small message may share a call of `queue.publish_each` with concurrent requests (request_batcher.py).
+* A request with `coalesce` calls `queue.coalesce`, which may replace undelivered messages (coalesce.py).
+* Any other request calls `queue.publish`, or `queue.fan_out` if the topic has subscriptions (fan_out.py).
+"""
 
 from operator import attrgetter
 from typing import Annotated, Literal
@@ -44,7 +49,11 @@ from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts import capabilities
 
 _STORED, _DEAD, _FINISHED = 1, -1, -2
-"""Results of the scripts for a message: it is stored, or its id belongs to a dead letter or to a finished message."""
+"""The results that the scripts report for each message.
+
+Any result below _STORED marks a duplicate, whose id the topic already has. _DEAD and _FINISHED add that the existing
+message is a dead letter, or has finished and is still kept.
+"""
 _FIRST_IN_MESSAGES = outgoing.IN_MESSAGES.format(0)
 _coalesces, _delay_ms, _deliver_at_ms = attrgetter("coalesce"), attrgetter("delay_ms"), attrgetter("deliver_at_ms")
 _message_fields = attrgetter(*OutgoingMessage.__struct_fields__)
@@ -74,8 +83,9 @@ class PublishRequest(msgspec.Struct, forbid_unknown_fields=True):
     publisher_topic: Name | UnsetType = UNSET
     """Topic of the job `publisher_id`."""
     publisher_id: Name | UnsetType = UNSET
-    """Id of the cleanup or child job that publishes. Give it after `topic_full`: an ancestor in `topic` that waits for
-    the cleanup then lends its place."""
+    """Id of the cleanup or child job that publishes. Send it when you retry after `topic_full`. If an ancestor job in
+    `topic` is waiting for the cleanup, the message may then use that job's share of `max_length`.
+    """
 
 
 class Published(msgspec.Struct, kw_only=True, omit_defaults=True):
@@ -196,8 +206,11 @@ async def _store(
     *,
     check: early_expiry.ExpiryCheck | None,
 ) -> tuple[list[str], list[int]]:
-    """Store messages, and return the id and the result of each. A request with one small message may share its
-    script call with other requests. There is a `check` if a message is delayed."""
+    """Store messages, and return their ids and their results, such as _STORED.
+
+    A request with one small message may share its script call with other requests. `check` is the check for early
+    expiry, which exists only if a message is delayed.
+    """
     is_delayed = check is not None
     ids = queues.ids_of(messages, request.request_id)
     if len(messages) == 1:
@@ -233,7 +246,7 @@ async def _coalesce(
     identity: RequestIdentity,
     messages: list[OutgoingMessage],
 ) -> tuple[list[str], list[int]]:
-    """Like `_store`, if at least one message coalesces. That one may get the id of the message that it replaces."""
+    """Like `_store`, for a request with `coalesce`. A message that replaces another gets that message's id."""
     arguments = await coalesce.arguments(messages, queues.ids_of(messages, request.request_id), _field_prefix(request))
     queues.scripts.require(capabilities.COALESCING, "coalesce")
     if request.publisher_topic is not UNSET or request.publisher_id is not UNSET:
@@ -248,13 +261,17 @@ async def _coalesce(
 
 
 async def _lender(queues: QueueContext, request: PublishRequest) -> bytes:
-    """The id of the job whose place the publisher may borrow, if any. Raises FieldMissing and FieldInvalid."""
+    """Return the id of an ancestor job that may lend its share of the topic's `max_length`, or empty bytes.
+
+    A job that waits for a descendant's cleanup still counts towards that limit. If the cleanup must publish to the same
+    full topic, neither could finish without this loan. Raises FieldMissing and FieldInvalid.
+    """
     publisher = address_from_fields("publisher", request.publisher_topic, request.publisher_id)
     return queues.sagas.lender_in(request.topic, await queues.sagas.nearest_cleanup(publisher)).encode()
 
 
 def _field_prefix(request: PublishRequest) -> str:
-    """Errors name a field as the request has it."""
+    """The prefix for field names in errors: `messages[{}].` for a batch, and none for a single message."""
     return "" if request.messages is UNSET else outgoing.IN_MESSAGES
 
 
@@ -287,7 +304,7 @@ def _has_single_message_fields(request: PublishRequest) -> bool:
     if isinstance(data, msgspec.Raw) and bytes(data) != b"null":
         return True
     defaults = OutgoingMessage.__struct_defaults__
-    if tuple(values) == defaults:  # the usual case, which one comparison shows
+    if tuple(values) == defaults:  # a fast path for the usual case
         return False
     return any(value not in (default, None, {}) for value, default in zip(values, defaults, strict=True))
 

@@ -1,16 +1,18 @@
-"""Limits how many calls may be in flight to Redis, to keep their latency low.
+"""Limits how many calls may be in flight to Redis, to keep their latency low. That limit is the congestion window.
 
-Redis replies in order, so each call waits for all calls before it. More concurrent calls add latency for every caller,
-and no throughput. The window adapts to the speed of Redis, like that of TCP adapts to the network. It doubles
-after each round of fast replies. Otherwise it shrinks to the number of calls that Redis completed within ROUND_S_MAX.
-The node's own calls are not limited by it. Calls that finish work get twice the window of those that start work.
+Redis replies in order, so each call waits for all calls before it. Once Redis is busy, more concurrent calls add
+latency and no throughput. So the window adapts to the speed of Redis, as that of TCP adapts to the network. It doubles
+after each round of fast replies (multiplexer.py measures the rounds). Otherwise it shrinks to the number of calls that
+Redis completes within ROUND_S_MAX.
 
-A call that was sent cannot be cancelled, and Redis may become slow at any moment. So the window never grows beyond
-what keeps Redis busy over its distance, however fast it replies.
+The window does not limit the node's own calls. Calls that finish work get twice the window of those that start work.
 
-The distance counts as part of the latency, so a Redis that is more than LONG_ROUND_S away looks fully loaded. That is
-deliberate, and so is the small window after a quiet time. In a simulation, windows that subtracted the distance or
-rested at CALLS_NEARBY_MAX starved some nodes, and turned clean refusals of a slow Redis into unknown outcomes.
+A call that was sent cannot be cancelled, and Redis may become slow at any moment. So however fast Redis replies, the
+window grows only as far as is needed to keep it busy during a network round trip.
+
+The round trip counts as part of the latency, so a Redis that is more than LONG_ROUND_S away looks fully loaded. That is
+deliberate, and so is the small window after an idle period. A simulation tried subtracting the round trip, and keeping
+an idle window at CALLS_NEARBY_MAX. Those variants starved some nodes, and turned clean refusals into unknown outcomes.
 """
 
 from enum import IntEnum
@@ -18,12 +20,15 @@ from enum import IntEnum
 ROUND_S_MAX = 0.2
 """The longest acceptable time from a call to its reply when Redis is fully loaded, in seconds."""
 LONG_ROUND_S = ROUND_S_MAX / 2
-"""From this time on, Redis may be fully loaded."""
+"""A round that takes longer than this suggests that Redis is fully loaded."""
 CALLS_MIN = 4
 CALLS_NEARBY_MAX = 40
-"""The largest window for a Redis nearby. One that slows to 50 calls a second completes twice as many within 2 s."""
+"""The largest window if the round trip is short.
+
+Even a Redis that slows to 50 calls a second completes twice this many calls within 2 s.
+"""
 CALLS_PER_S = 20_000
-"""A distant Redis gets a window that allows this rate."""
+"""The call rate that the largest window allows if the round trip is long."""
 USED_S = 1.0
 """A window that was not needed for this many seconds shrinks, because the current speed of Redis is then unknown."""
 _UNKNOWN = float("inf")
@@ -39,8 +44,11 @@ class Rank(IntEnum):
     BEGINNING = 2
     """A client wants something new. If the call is refused, the client can retry later."""
     BULK = 3
-    """One of many calls of a request or task that goes to all partitions. Refusing it would leave the work half done,
-    so it is never held back. It takes no room in the window, or a few such requests would shut out all others."""
+    """One of the many calls of a request or task that goes to all partitions.
+
+    It is never held back, because refusing it would leave the work half done. It does not count against the window,
+    because a few such requests would shut out all others.
+    """
 
 
 class CongestionWindow:
@@ -53,7 +61,7 @@ class CongestionWindow:
         self._used_until_s = 0.0
         self._per_s = _UNKNOWN
         self.room = self._room()
-        """By rank: how many calls may be in flight before the next one is held back."""
+        """For each `Rank`, the number of calls in flight from which a further call must wait or is refused."""
 
     @property
     def is_full(self) -> bool:

@@ -1,7 +1,9 @@
-"""How much memory evictable values may take on a Redis server, and how much cache/eviction.py should free.
+"""Computes how much memory evictable cache values may take on a Redis server, and how much to evict.
 
-The cache gives way to all other data, including the streams of jobs, until it has only CACHE_POINTS left below the
-limit. From there on, streams are evicted. So a full cache evicts no stream, and old streams never displace all of it.
+"The limit" is the memory use from which new work is refused (memory_limit.py), and "points" are percentage points of
+`maxmemory`. cache/eviction.py evicts cache values to make room for all other data, until only CACHE_POINTS are left for
+them. From then on, it evicts the output streams of jobs. So a full cache evicts no stream, and old streams never
+displace the whole cache.
 """
 
 import math
@@ -11,12 +13,14 @@ from simpul_server.store.connection.memory_meter import MemoryMeter
 EVICTS_POINTS_BELOW = 10
 """Eviction begins this many percentage points below the limit, but not before half of the limit is reached."""
 CACHE_POINTS = 5
-"""Evictable values may take this much up to the limit, because evicting less would free next to nothing. They may also
-exceed the point where eviction begins by as much, while it catches up."""
+"""The points that the cache may keep while memory use is below the limit, because evicting them would free little.
+
+Writes may also exceed the eviction threshold by this much while eviction catches up.
+"""
 EVICTED_POINTS = 2
 """How many percentage points eviction frees beyond what it must, so that it works in batches."""
 _WRITING_NODES = 3
-"""So many nodes can write evictable values at full speed between two polls without reaching the limit."""
+"""The number of nodes that are assumed to write at once. Between two polls, each may fill its share of the room."""
 
 
 class EvictionBudget:
@@ -24,17 +28,18 @@ class EvictionBudget:
         self._meter = meter
         self._threshold_percent = max(limit_percent - EVICTS_POINTS_BELOW, limit_percent / 2)
         self._non_cache_bytes = self._cache_bytes = self._stream_bytes = 0.0
-        """Estimates, which are made only above the threshold. Streams are part of the data other than the cache."""
+        """Size estimates, which are made only above the eviction threshold. `_non_cache_bytes` includes streams."""
         self._written_since_poll = self._in_flight = 0
         self._limit_bytes = self._room = self._own_share = math.inf
-        """At the last poll: the limit for new work, the room for evictable values, and how much of that this node may
-        begin to fill before the next."""
+        """Three sizes as of the last poll: the limit for new work, the room for evictable values, and how much this
+        node may write before the next poll.
+        """
         self.excess_bytes = 0.0
         """How many bytes eviction should free; 0 if it need not run."""
 
     @property
     def is_near_threshold(self) -> bool:
-        """Whether half of the memory is in use at which eviction begins."""
+        """Whether memory use has reached half of the eviction threshold."""
         return self._meter.used >= self._threshold_bytes / 2 > 0
 
     @property
@@ -92,7 +97,7 @@ class EvictionBudget:
         self.update_limit(self._limit_bytes)
 
     def update_limit(self, limit_bytes: float) -> None:
-        """Divide the memory below the limit for new work, which is infinite without `maxmemory`."""
+        """Recompute the room for the cache and the bytes to evict. `limit_bytes` is infinite without `maxmemory`."""
         meter, self._limit_bytes = self._meter, limit_bytes
         cache_bytes = meter.bytes_of(CACHE_POINTS) or math.inf
         evicts_from = min(max(self._threshold_bytes, self._non_cache_bytes + cache_bytes), limit_bytes)

@@ -1,5 +1,7 @@
-"""Maintains a verified connection to Redis. It connects, identifies the server, asks for admission and carries traffic,
-and starts over when the connection ends.
+"""Maintains the node's connection to one Redis primary, and reconnects whenever it ends.
+
+The server at an address may have restarted or been replaced. So a new connection first identifies the server, and
+carries requests only after the `Gate` has admitted it. The identity is then checked again once a second.
 """
 
 import asyncio
@@ -38,13 +40,15 @@ BACKOFF_MOST_S = 0.5
 LOCATE_AGAIN_S = 0.2
 VERIFY_EVERY_S = 1.0
 TOKEN_PROPAGATION_S = 2.5
-"""After this many seconds, a node knows the highest tokens of all others: it takes a report to the leader and its
-response."""
+"""How long it takes a node to learn the other nodes' highest fencing tokens, which travel through the leader."""
 
 _DIALS_FOR_A_PROCESS = 12
-"""How many connections in a row may reach other servers, before a link stops trying to reach the wanted one."""
+"""The most connections that are opened in search of one Redis process, if its address leads to several."""
 _LOGGED_REFUSALS_MAX = 8
-"""One cause, such as a refused TLS handshake, can end each attempt to connect with another error."""
+"""How many recent connection errors are remembered so that they are not logged again.
+
+One is not enough, because a single cause, such as a refused TLS handshake, can give a different error at each attempt.
+"""
 _ASKING = b"*1\r\n$6\r\nASKING\r\n"
 _INFO_MEMORY = b"*2\r\n$4\r\nINFO\r\n$6\r\nmemory\r\n"
 
@@ -103,7 +107,7 @@ class Link(background.Daemon, work="redis link"):
         self._logged_refusals: deque[str] = deque(maxlen=_LOGGED_REFUSALS_MAX)
         self._reconnect_now = asyncio.Event()
         self._announced = ""
-        """The primary that was announced since the current attempt to connect began."""
+        """The address that the sentinels have announced as primary since this connection attempt began, if any."""
         self._wanted_run_id = ""
         """The process that the next connection should reach, if its address leads to several."""
         self.memory = MemoryLimit(settings.memory_percent_max, self._refresh_memory)
@@ -112,7 +116,7 @@ class Link(background.Daemon, work="redis link"):
         self.incarnation: Incarnation | None = None
         """The identity of the connected server; None while there is no connection."""
         self.offers: Offers | None = None
-        """What the server of the latest connection offers; None before the first connection."""
+        """The features and settings of the most recently connected server, or None before the first connection."""
         self.may_evict = False
         self.clock = ClockWatch()
         self._last_admitted: Incarnation | None = None
@@ -121,12 +125,12 @@ class Link(background.Daemon, work="redis link"):
         self.connection_number = 0
         """Identifies the connection of `execute`. It does not change when that connection is admitted."""
         self.barrier: Barrier | None = None
-        """What responses wait for; None while they need not wait."""
+        """Delays responses until the replicas or the disk have a write. It is None while no such wait is needed."""
         self._barrier: Barrier | None = None
         self.barrier_keys: Callable[[], Sequence[bytes]] = tuple
-        """Returns keys in slots of this primary."""
+        """A function that returns Redis keys in this primary's hash slots, to which the barrier may write."""
         self.replica_prober = ReplicaProber(server_at, self.execute, client_name=f"{settings.client_name}-replicas")
-        """For the status. The leader's decisions use a prober of their own."""
+        """Probes the replicas for the status report. The leader uses a separate prober for its decisions."""
         self.replica_contacts = ReplicaContacts()
 
     @property
@@ -155,8 +159,8 @@ class Link(background.Daemon, work="redis link"):
         if isinstance(error, SimpulError) and not isinstance(error, OutcomeUnknown):
             refusal = error
         else:
-            # Only a call of this node was lost while connecting. Requests of callers are not sent before the
-            # connection is ready.
+            # Callers must not get OutcomeUnknown here. The lost call was one that the node made while connecting, and
+            # their own requests were never sent.
             reason = error.fields["reason"] if isinstance(error, OutcomeUnknown) else str(error)
             reason = reason.rstrip(".") or f"no response within {self._settings.timeout_s:g} s"
             refusal = StoreUnavailable(address=self.address, reason=reason)
@@ -185,23 +189,20 @@ class Link(background.Daemon, work="redis link"):
             self._multiplexer.flush()
 
     def send_asking(self, packed: bytes) -> "asyncio.Future[Any]":
-        """Like `send`, for a slot that this primary is importing. It accepts such a call only directly after an
-        ASKING.
-        """
-        self.send(_ASKING).cancel()  # it keeps its place in the order of replies, and nobody waits for its OK
+        """Like `send`, but preceded by ASKING, which Redis Cluster requires for a hash slot that is being imported."""
+        self.send(_ASKING).cancel()  # the command is still sent, and only its reply is discarded
         return self.send(packed)
 
     async def execute(self, *parts: Any) -> Any:
-        """Make a call, which also works during admission. Error replies are returned like any other. This is not for
-        the hot path.
-        """
+        """Send a command outside the hot path, even before admission. An error reply is returned and not raised."""
         if self._attached is None:
             raise self.refusal.with_traceback(None)
         return await self._attached.send(hiredis.pack_command(parts))
 
     async def execute_all(self, calls: Iterable[Sequence[Any]]) -> list[Any]:
-        """The same for many calls at once, which costs much less than a task for each. They take no room from
-        clients in the congestion window.
+        """Like `execute`, for many commands at once, which costs much less than a task for each.
+
+        They do not count against the congestion window, which limits the clients' calls in flight.
         """
         if self._attached is None:
             raise self.refusal.with_traceback(None)
@@ -229,14 +230,16 @@ class Link(background.Daemon, work="redis link"):
         self.reconnect(because)
 
     def follow(self, address: str) -> None:
-        """Leave any other server than the one that the sentinels have just announced."""
+        """Reconnect, unless this link is already connected to the primary that the sentinels have just announced."""
         self._announced = address
         if self.address != address or self.incarnation is None:
             self.reconnect(f"the sentinels made {address} the primary")
 
     def wait_for(self, replicas: tuple[str, ...], minimum: int, excused: tuple[str, ...] = ()) -> None:
-        """Acknowledge writes only when the replicas at these addresses have them, and they are at least `minimum`.
-        Renewals of leases do not wait for those that are `excused`."""
+        """Set the replicas that must have each write before it is acknowledged.
+
+        With fewer than `minimum` replicas, no write is acknowledged. Lease renewals do not wait for the `excused` ones.
+        """
         if self._barrier is None or self.offers is None:
             return
         before = self._barrier.copies
@@ -303,8 +306,9 @@ class Link(background.Daemon, work="redis link"):
             multiplexer.attach(line.detach())
             await self._examine(lambda *words: multiplexer.send(hiredis.pack_command(words)), server, info)
             if not found.has_both_ids and found == self._last_admitted:
-                # It may have restarted or failed over, and only the token counters can show that. A grant through
-                # this node would raise a counter, and so hide the loss of another node's grant.
+                # This server does not report both its run id and its replication id, so only its token counters can
+                # reveal a restart or a failover. A grant through this node would raise a counter, and hide the loss of
+                # another node's grant. So the node first waits until it knows the others' highest tokens.
                 await asyncio.sleep(TOKEN_PROPAGATION_S)
             if self._announced not in ("", server.address):
                 raise DialError("another server has become the primary")
@@ -333,7 +337,8 @@ class Link(background.Daemon, work="redis link"):
         cause = await write_refusal(send, self._rights)
         self._update_offers(await examine(send, server, info, self._rights))
         self.update_memory(info)
-        # These reasons are outdated now. If Redis refuses writes, that is what callers need to know during admission.
+        # The error from the previous connection is outdated. If Redis refuses writes, callers get that error instead
+        # until the connection is admitted.
         if cause is not None and isinstance(self._refusal, StoreUnavailable | StoreReadOnly | StoreLoading):
             self._refusal = cause
 
@@ -351,7 +356,10 @@ class Link(background.Daemon, work="redis link"):
         return None
 
     async def _dial(self, server: Server) -> Line:
-        """Connects, unless another server is named meanwhile. A host that was lost does not refuse, it is silent."""
+        """Connect to the server, but give up as soon as another server becomes the primary.
+
+        A host that is down does not refuse the connection, so the attempt would otherwise last until its timeout.
+        """
         settings = self._settings
         dialing = asyncio.ensure_future(dial(server, client_name=settings.client_name, timeout_s=settings.timeout_s))
         replaced = background.finite(self._until_replaced(server), "locating the primary")
@@ -377,7 +385,7 @@ class Link(background.Daemon, work="redis link"):
                     return
 
     def _update_offers(self, offers: Offers) -> None:
-        """Logs the guards that are newly off."""
+        """Record the server's features, and log each safeguard that has become unavailable."""
         known = self.guards_off
         self.offers, self.may_evict = offers, offers.maxmemory_policy != "noeviction"
         for risk in self.guards_off:
@@ -400,10 +408,10 @@ class Link(background.Daemon, work="redis link"):
                 await asyncio.gather(asking, return_exceptions=True)
 
     async def _until_lost(self, lost: "asyncio.Future[str]", found: Incarnation, server: Server) -> SimpulError | None:
-        """Verifies the server's identity regularly until the connection ends. REPLICAOF to another server and back
-        replaces the data but keeps all connections. So does a proxy that switches to another server.
+        """Verify the server's identity regularly until the connection ends, and reconnect if it changes.
 
-        Returns the error with which Redis refuses writes, if its identity changed and it does.
+        The data can be replaced while the connection stays open, by REPLICAOF to another server and back, or by a proxy
+        that switches servers. If the changed server refuses writes, this returns that error.
         """
         cause = None
         while not lost.done():
@@ -413,7 +421,8 @@ class Link(background.Daemon, work="redis link"):
                     with contextlib.suppress(SimpulError):
                         cause = await write_refusal(self.execute, self._rights)
                 elif self._rights.of_redis_cluster and changed.role == "slave":
-                    # It replies MOVED, so calls wait for its successor. Without this connection they would be refused.
+                    # The demoted primary replies MOVED, which makes calls wait for its successor. The connection is
+                    # kept a little longer, because calls would be refused without it.
                     await asyncio.wait([lost], timeout=VERIFY_EVERY_S)
                 self.reconnect("its role, its run id or its replication id changed")
         return cause

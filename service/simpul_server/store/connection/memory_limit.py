@@ -1,8 +1,8 @@
-"""Refuses the writes to a Redis server that is nearly full, by their class in api/memory_classes.py.
+"""Refuses writes to a Redis server that is nearly full, according to their class in api/memory_classes.py.
 
-At `maxmemory`, Redis refuses every write, even one that would later free memory. So a node stops new work before that
-point. A write that meets the limit waits for eviction, and is refused only if that cannot make room. A second instance
-limits long leases, which wait for nothing.
+At `maxmemory`, Redis refuses even the writes of workers that would free memory by draining a queue. So a node stops new
+work at a lower limit. A write that reaches this limit waits while cache values are evicted, and is refused only if that
+cannot make room. A second `MemoryLimit` applies to long leases, which are refused without waiting.
 """
 
 import asyncio
@@ -51,12 +51,12 @@ class MemoryLimit:
         self.eviction = EvictionBudget(self.meter, percent_max)
         self.overdraft = Overdraft(self.meter)
         self._room = math.inf
-        """The room for new work at the last poll."""
+        """How many bytes were free below the limit when memory use was last read."""
         self._changed = asyncio.Event()
         self.level = Level.NORMAL
-        """It rises above NORMAL only when eviction cannot make room."""
+        """How full the server is. The level rises above NORMAL only when eviction cannot make room."""
         self.on_update: Callable[[], None] | None = None
-        """The evictor, which is called whenever the memory use was read. None: nothing is evicted."""
+        """The evictor's callback, which runs after each reading of memory use. It is None if nothing is evicted."""
 
     @property
     def refusal(self) -> SimpulError | None:
@@ -76,10 +76,14 @@ class MemoryLimit:
         self.meter.count(size)
 
     async def take_at_limit(self, size: int, refused_from: Level | None) -> None:
-        """The same for a write that `take` has refused, and whose class is refused only from this level."""
+        """Count a write that `take` has refused, unless memory use is at the level `refused_from` even after eviction.
+
+        Raises the refusal in that case. If `refused_from` is None, the write always passes.
+        """
         if refused_from is not None:
             await self.wait_for_eviction()
-            # A write without credit is not even sent. It would grow a buffer of Redis, whose release would renew it.
+            # At `maxmemory`, a write is not even sent unless `Overdraft` has credit. It would enlarge a buffer in
+            # Redis, and the later release of that buffer would look like freed memory, and renew the credit.
             if self.level >= refused_from or (self.level is Level.FULL and not self.overdraft.has_credit()):
                 raise self._refuse(self.percent_max, self._resumes_percent)
         self.meter.count(size)
@@ -91,7 +95,7 @@ class MemoryLimit:
         with suppress(TimeoutError):
             async with asyncio.timeout(EVICTION_WAIT_S):
                 while not self.level and self.meter.sent_since_poll >= self._room:
-                    if self._room > 0:  # otherwise eviction runs, and polls by itself
+                    if self._room > 0:  # otherwise the evictor is running, and reads the memory use itself
                         self.meter.poll()
                     await self._changed.wait()
                 return
@@ -107,11 +111,11 @@ class MemoryLimit:
             self.on_update()
 
     def give_up_eviction(self) -> None:
-        """Eviction has not made room. If memory use is at the limit, new work is refused from now on."""
+        """Record that eviction cannot make room. If memory use is at the limit, new work is refused from now on."""
         self._decide(may_rise=True)
 
     def _decide(self, *, may_rise: bool) -> None:
-        """`may_rise`: whether the level may leave NORMAL."""
+        """Recompute the level, and wake the waiting writes. The level leaves NORMAL only if `may_rise` is set."""
         is_at_limit = self.meter.used >= self._limit_bytes()
         self.level = self._level_at_limit() if is_at_limit and (self.level or may_rise) else Level.NORMAL
         self._room = self._limit_bytes() - self.meter.used

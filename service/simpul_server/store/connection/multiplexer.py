@@ -1,15 +1,18 @@
-"""One Redis connection that all requests of the node share. The calls of one event-loop iteration are sent in one
-write, unless a caller flushes them earlier. Without `is_batching`, a call is sent at once if no other is in flight.
+"""One pipelined Redis connection that all requests of the node share.
 
-A usual client needs 40-50 us of CPU for each call, this one 2-3 (docs/internals.md#the-hot-path). These rules make it
-safe to share:
+The calls of one event-loop iteration are sent in one write, unless a caller flushes them earlier. Without
+`is_batching`, a call is sent at once if no other is in flight. A usual Redis client needs 40-50 us of CPU for each
+call, and this one needs 2-3 (docs/internals.md#the-hot-path). These rules make the connection safe to share:
 
-* replies are matched to calls only by their order, so a cancelled call keeps its place;
-* nothing is ever sent twice: when the connection ends, every call in flight fails as *outcome unknown*;
-* the number of calls is limited, and a call beyond the limit is refused before anything is sent;
-* when Redis is slower than its callers, clients' calls are held back here, and refused if they have waited too long.
-  So only a few calls are in flight at a time, and the node's own calls keep a low latency;
-* a client's call that gets no reply within the timeout fails as *outcome unknown*, even while earlier ones succeed.
+* Replies are matched to calls only by their order, so a cancelled call stays in the queue until its reply arrives.
+* Nothing is ever sent twice. When the connection ends, every call in flight fails with OutcomeUnknown.
+* The number of calls is limited, and a call beyond the limit is refused before anything is sent.
+* When Redis is slower than its callers, clients' calls are held back here, and refused if they have waited too long. So
+  only a few calls are in flight at a time, and the node's own calls keep a low latency.
+* A client's call that gets no reply within the timeout fails with OutcomeUnknown, even while earlier ones succeed.
+
+The speed of Redis is measured in rounds. A round lasts until the calls that were in flight at its start have their
+replies. After each round, `CongestionWindow` adjusts how many calls may be in flight.
 """
 
 import asyncio
@@ -33,16 +36,18 @@ FLUSH_CALLS = 8
 """This many unsent calls are sent at once, without waiting for the end of the event-loop iteration. So Redis works
 while the node still decodes further requests."""
 FLUSH_CALLS_BATCHING = 32
-"""The same limit while `Multiplexer.is_batching` is set."""
+"""Replaces FLUSH_CALLS while `Multiplexer.is_batching` is set."""
 
 HELD_SHARE = 0.2
-"""If calls have been held back continuously for `held_s_max`, a new one may be held back for only this share of that
-time. Then there is no short burst, and waiting does not help."""
+"""The fraction of `held_s_max` for which a call may be held back during a lasting overload.
+
+It applies once calls have been held back continuously for `held_s_max`, because waiting helps only in a short burst.
+"""
 POLL_EVERY_S = 0.02
 WATCH_EVERY_S = 0.2
 
 _INCOMPLETE = object()
-_BULK = Rank.BULK  # faster than the attribute of an enum
+_BULK = Rank.BULK  # a global is faster to look up than an enum's attribute
 
 
 class _Held(NamedTuple):
@@ -82,7 +87,7 @@ class Multiplexer(asyncio.Protocol):
         self._waiting: deque[asyncio.Future[Any]] = deque()
         self._held: deque[_Held] = deque()
         self._held_since_s = 0.0
-        """Since when there have been calls that were held back because Redis is slow, without a break."""
+        """The start of the current unbroken period in which calls are held back because Redis is slow."""
         self._poll_timer: asyncio.TimerHandle | None = None
         self._window = CongestionWindow(in_flight_max)
         self._round_began_s = 0.0
@@ -91,7 +96,7 @@ class Multiplexer(asyncio.Protocol):
         self._first_round_calls = 1
         """The number of replies that ends a round which begins with no call in flight."""
         self._was_long = False
-        """Whether the last round took long."""
+        """Whether the last round took longer than LONG_ROUND_S."""
         self._round_s_max = LONG_ROUND_S
         self._silent_from_s = self._silent_until_s = 0.0
         """When Redis was first and last seen to be late with a reply in this round."""
@@ -106,15 +111,16 @@ class Multiplexer(asyncio.Protocol):
         self._replies = 0
         """The number of all replies on this connection."""
         self._sent_by_watch: deque[int] = deque(maxlen=math.ceil(timeout_s / self._watch_every_s) + 1)
-        """How many calls had been sent at each of the latest checks. The age of a call is counted in checks, so that a
-        blocked event loop does not make it old."""
+        """The total number of calls sent, as of each recent run of `_watch`.
+
+        A call's age is measured in these runs rather than in seconds, so that a blocked event loop times no call out.
+        """
         self._own: set[asyncio.Future[Any]] = set()
-        """The node's own calls. They wait for as long as Redis replies at all."""
+        """The node's own calls in flight. They have no timeout of their own, and fail only if the connection ends."""
         self._bulk: deque[int] = deque()
-        """The positions of bulk calls among all calls on this connection. Those that have their replies are removed
-        lazily."""
+        """The sequence numbers of the `Rank.BULK` calls in flight. Those of completed calls are removed lazily."""
         self._first_sent_s: float | None = None
-        """When a call was sent on the idle connection; None once it has its reply."""
+        """When a call was sent on the idle connection, to measure the round trip. It is None once the reply arrives."""
         self._close_reason = "not connected yet"
 
     @property
@@ -157,7 +163,7 @@ class Multiplexer(asyncio.Protocol):
             if self._watchdog is None:
                 self._watch_in(self._watch_every_s)
         if not waiting and not self.is_batching:
-            self._transport.write(packed)  # Redis has nothing to do for this node, so the call waits for no others
+            self._transport.write(packed)  # no other call is in flight, so batching would only add latency
         else:
             if not self._unsent:
                 self._loop.call_soon(self.flush)
@@ -184,8 +190,10 @@ class Multiplexer(asyncio.Protocol):
         return [first, *others]
 
     def _end_round(self, now_s: float) -> None:
-        """Ends a round. Either all calls that were in flight at its start have their replies, and perhaps some later
-        ones, or this took too long."""
+        """Report the finished round to the congestion window, and begin the next one.
+
+        This is called when the round's calls have their replies, or earlier if the round takes too long.
+        """
         calls = self._round_replies
         took_s = now_s - self._round_began_s
         self._was_long = took_s > LONG_ROUND_S
@@ -195,7 +203,8 @@ class Multiplexer(asyncio.Protocol):
         elif not self._was_long:
             self._window.measured(calls, took_s, now_s)
         else:
-            # This event loop itself may have been slow. The next round will show.
+            # The delay may have been in this event loop rather than in Redis. Polling during the next round shows
+            # which.
             self._schedule_poll()
         # A single fast reply shows nothing about the load, unless Redis was slow before.
         self._first_round_calls = 1 if self._was_long or self._window.is_full else 2
@@ -237,8 +246,10 @@ class Multiplexer(asyncio.Protocol):
         self._poll_timer = self._loop.call_later(POLL_EVERY_S, self._poll_redis)
 
     def _poll_redis(self) -> None:
-        """Checks whether calls wait for Redis or for this event loop. It runs while calls are held back or replies are
-        late.
+        """Check whether Redis or this event loop is the slow side. If it is Redis, refuse the calls held for too long.
+
+        Redis is slow if calls are in flight and the socket has nothing to read. This runs on a timer while calls are
+        held back or replies are late.
         """
         self._poll_timer = None
         if self._transport is None:
@@ -334,7 +345,7 @@ class Multiplexer(asyncio.Protocol):
         self._watch_in(0.02 if is_late else self._watch_every_s, suspicious=is_late)
 
     def _pending_since(self, *, checks: int) -> int:
-        """How many calls have been in flight since the last `checks` checks."""
+        """How many calls have stayed in flight throughout the last `checks` runs of `_watch`."""
         return max(0, self._sent_by_watch[-checks] - self._replies) if len(self._sent_by_watch) >= checks else 0
 
     def _time_out_overdue(self) -> None:

@@ -1,6 +1,7 @@
-"""The credit with which the writes of steps pass above `maxmemory`.
+"""A limited credit with which the writes from the steps of durable jobs may exceed `maxmemory`.
 
-Freed memory renews it, so jobs that finish make room for the next, while a step that writes without end is stopped.
+A job frees its memory only when it finishes, and for that its writes must succeed. Freed memory renews the credit. So
+jobs that finish make room for the next ones, while a step that writes without end is stopped.
 """
 
 from simpul_server.store.connection.memory_meter import MemoryMeter
@@ -8,15 +9,14 @@ from simpul_server.store.connection.memory_meter import MemoryMeter
 OVERDRAFT_POINTS = 1
 """By how many percentage points the writes of steps through one node may raise the memory use above `maxmemory`."""
 _STORED_PER_SENT = 4
-"""Redis may need this many times the size of a call, with records, reserves and the outcome."""
+"""The estimated bytes that Redis stores for each byte of a call, including records, reserves and the outcome."""
 
 
 class Overdraft:
     def __init__(self, meter: MemoryMeter) -> None:
         self._meter = meter
         self._drawn = self._drawn_since_poll = 0
-        """By how many bytes the writes of steps had raised the memory use at the last poll, less what was freed
-        afterwards, and how much they may have added since."""
+        """The credit in use, in bytes: as measured at the last poll, and as estimated for the writes since then."""
 
     def has_credit(self) -> bool:
         if self._drawn + self._drawn_since_poll <= self._meter.bytes_of(OVERDRAFT_POINTS):

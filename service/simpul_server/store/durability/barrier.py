@@ -1,16 +1,25 @@
-"""Delays responses until the in-sync replicas have everything that the primary had when it replied.
+"""Delays each response until the in-sync replicas have everything that the primary had when the script replied.
 
-WAIT blocks its connection, so the barrier has one of its own. One round serves all callers that came before it began.
-It writes, reads the primary's offset, waits, and reads the offsets of the replicas. Only these offsets decide, because
-WAIT counts any replicas. The write is there because WAIT waits only for the writes of its own connection. It also
-keeps an idle primary that is cut off from passing a read. Once such a primary refuses the write, the offsets prove
-nothing, and no caller passes while an in-sync replica is silent.
+Redis replicates asynchronously, so a failover could otherwise lose an acknowledged write. The in-sync replicas are
+those that the Raft log names (docs/internals.md#why-a-failover-loses-nothing).
+
+The barrier works in rounds, on a connection of its own, because WAIT blocks its connection. One round serves all
+callers that arrived before it began:
+
+1. It makes a dummy write, because WAIT waits only for the writes of its own connection.
+2. It reads the primary's replication offset.
+3. It calls WAIT.
+4. It reads the replicas' offsets. Only these decide, because WAIT also counts replicas that are not in sync.
+
+The dummy write also keeps an idle primary that is cut off from its replicas from confirming a read. Once such a primary
+refuses the write, the offsets prove nothing, so no caller passes while an in-sync replica is silent.
 
 A caller joins a round only after its script has replied. Sending the round together with the script would save a round
 trip, but a proxy may run pipelined commands in another order. The offset would then be read before the script's write,
 and a write that no replica has would be acknowledged. tests/cluster/redis/test_reordering_proxy.py has such a proxy.
 
-In a planned failover, the primary becomes a replica while callers wait. They pass if its successor continues its data.
+In a planned failover, the primary becomes a replica while callers wait. They pass if the new primary has taken over its
+data.
 """
 
 import asyncio
@@ -38,16 +47,16 @@ from simpul_server.store.durability.replication import Replication, has_handed_o
 log = logging.getLogger("simpul.store")
 
 PATIENCE_S = 4.0
-"""How long a caller waits. The leader takes a replica that hangs out of the set in less time."""
+"""How long a caller waits before it gets OutcomeUnknown. The leader drops a hung in-sync replica in less time."""
 WAIT_MS = 100
 RETRY_S = 0.1
 """The pause after a round without a reply."""
 ROUND_PAUSE_S = 0.01
 """The pause after a round that left callers waiting, if its commands may have returned without blocking."""
 LAST_ROUNDS_S = 0.1
-"""After the link has ended, callers wait this long for a sign of a planned failover."""
+"""How long callers still wait after the main connection has ended, in case a round reveals a planned failover."""
 FSYNC_WAIT_MS = 2_500
-"""With `appendfsync everysec`, Redis may take two seconds."""
+"""The timeout of WAITAOF. With `appendfsync everysec`, an fsync may take up to two seconds to happen."""
 
 _NOT_READ = -1
 _pack: Callable[[tuple[Any, ...]], bytes] = lru_cache(hiredis.pack_command)
@@ -55,18 +64,21 @@ _INFO = _pack(("INFO", "replication"))
 _PING = _pack(("PING",))
 _WAIT_FOR_FSYNC = _pack(("WAITAOF", 1, 0, FSYNC_WAIT_MS))
 _WRITE = "redis.call('DEL', KEYS[1]) redis.call('SET', KEYS[1], '') return redis.call('DEL', KEYS[1])"
-"""It leaves no key. A full Redis lets a script continue if it began with DEL."""
+"""The dummy write, which leaves no Redis key behind. It begins with DEL, because a full Redis then lets it continue."""
 _LOST_CONTACT = ("NOREPLICAS", "CLUSTERDOWN", "cluster is down")
-"""With `cluster-allow-reads-when-down`, the error has the text of CLUSTERDOWN, but not that code."""
+"""Texts in the errors of a primary that has lost contact with its replicas or its cluster.
+
+The last one is for `cluster-allow-reads-when-down`, with which the error lacks the code CLUSTERDOWN.
+"""
 
 
 class Copies(NamedTuple):
-    """What must have a write before it is acknowledged, besides the memory of the primary."""
+    """Where a write must be stored before it is acknowledged, besides the memory of the primary."""
 
     replicas: tuple[str, ...] = ()
     """The addresses of the in-sync replicas."""
     minimum: int = 0
-    """With fewer of them, nothing is acknowledged."""
+    """The fewest in-sync replicas with which writes are still acknowledged."""
     is_on_disk: bool = False
     excused: tuple[str, ...] = ()
     """Those of `replicas` for which renewals of leases do not wait."""
@@ -96,7 +108,7 @@ class Barrier:
         client_name: str,
         timeout_s: float,
     ) -> None:
-        """`keys` returns keys in slots of this primary that the barrier may write to."""
+        """`keys` returns Redis keys in this primary's hash slots, for the dummy write."""
         self._server = server
         self._incarnation = incarnation
         self._keys = keys
@@ -118,7 +130,7 @@ class Barrier:
 
     @property
     def refusal(self) -> SimpulError | None:
-        """The error for new calls while their responses could not pass."""
+        """The error with which new calls are refused while the barrier could not confirm them, or else None."""
         if self._close_reason:
             return None
         if len(self.copies.replicas) < self.copies.minimum:
@@ -147,7 +159,7 @@ class Barrier:
         self._start_rounds()
 
     def keep_alive(self) -> None:
-        """Keep a proxy from closing the idle connection. A new one may reach another server at the same address."""
+        """Ping the idle connection so that no proxy closes it, because a new one might reach another server."""
         if self._multiplexer is not None and self._rounds is None:
             with contextlib.suppress(StoreBusy):  # earlier pings are still in flight
                 self._multiplexer.send(_PING).cancel()
@@ -172,7 +184,7 @@ class Barrier:
             self._rounds = background.finite(self._run(), "waiting for replicas")
 
     def close(self, reason: str) -> None:
-        """The connection to the primary has ended. The callers that wait get a last chance."""
+        """Close the barrier after the main connection has ended. A running round may still confirm waiting callers."""
         self._close_reason = reason
         if self._rounds is None or (self._multiplexer is None and not self._is_demoted):
             self._end()
@@ -210,13 +222,15 @@ class Barrier:
             self._rounds = None
 
     async def _round(self, previous: Replication | None) -> Replication | None:
-        """Returns the state of the replicas if some callers must wait for another round, which gets it as
-        `previous`."""
+        """Run one round, and release the callers whose writes it confirms.
+
+        If callers are left waiting, this returns the state of the replicas, which the next round gets as `previous`.
+        """
         if self._callers:
             self._batches.append(_Batch(self._callers, self._loop.time(), renewals=self._renewals))
             self._callers, self._renewals = [], []
         multiplexer, copies = self._multiplexer or await self._connect(), self.copies
-        # After a round that left callers waiting, WAIT must not return at once again.
+        # If the last round left callers waiting, the same count could make WAIT return at once, in a busy loop.
         count = len(copies.replicas) if previous is None else self._count_after(previous)
         write_reply, info_before, wait_reply, *fsync_replies, info_after = await self._exchange(multiplexer, count)
         offset, after = offset_of(info_before), replication_of(info_after)
@@ -271,8 +285,11 @@ class Barrier:
         return any(now.is_silent(address) for address in self.copies.replicas)
 
     def _count_after(self, previous: Replication) -> int:
-        """The count for WAIT after a round that left callers waiting. WAIT counts any replicas, so those outside the
-        set are added if they were ahead of a member. A slower one, as in another region, is not waited for."""
+        """Return how many replicas WAIT must wait for after a round that left callers waiting.
+
+        WAIT counts any replica. So the count includes the other replicas that were ahead of an in-sync one, because
+        they will probably confirm first. It excludes slower ones, such as a replica in another region.
+        """
         members = self.copies.replicas
         are_connected = all(address in previous.copied for address in members)
         if not are_connected or self._refused_writes or len(members) < self.copies.minimum:
@@ -281,7 +298,7 @@ class Barrier:
         return sum(address in members or offset > slowest for address, offset in previous.copied.items())
 
     def _write_command(self) -> bytes:
-        """A slot that is moving away refuses the write, so the next round takes another one."""
+        """Build the dummy write. After a refusal it uses another Redis key, because the hash slot may be migrating."""
         keys = self._keys()
         if not keys:
             return _pack(("EVAL", "return redis.error_reply('no slot')", 0))
@@ -306,7 +323,7 @@ class Barrier:
                 log.info("writes to Redis at %s are confirmed again", self._server().address)
 
     def _time_out_overdue(self) -> None:
-        """Fails the callers that have waited too long. The last batch stays, to show when the stall ends."""
+        """Fail the callers that have waited too long. The last batch stays, so that later rounds see a recovery."""
         late_s, batches = self._loop.time() - PATIENCE_S, self._batches
         while batches and batches[0].since_s < late_s:
             _fail(batches[0].callers, f"Redis executed it, and it did not reach {self._target()} in {PATIENCE_S:g} s")

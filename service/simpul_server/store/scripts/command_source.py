@@ -36,7 +36,10 @@ _IMPLICIT_ARGUMENTS = {
 }
 """The expression for each argument that callers do not pass."""
 _WITH_SHORT_BOUND = ("lock.acquire", "lock.release")
-"""These scripts find `latest_ms` directly after the last argument that has a value: see lua/lib/time_bound.lua."""
+"""The scripts that accept `latest_ms` in short form, so that the unused optional arguments before it can be left out.
+
+It then has the prefix `<`, and directly follows the last argument that has a value (see lua/lib/time_bound.lua).
+"""
 
 
 class _ArgumentSource(NamedTuple):
@@ -109,7 +112,10 @@ def _key_expression(name: str) -> str:
 
 
 def _key_condition(key: Argument, *, is_last: bool) -> str | None:
-    """When a key is sent; None for always. If repeated keys follow, it is sent so that they keep their positions."""
+    """Return the condition under which a Redis key is sent, or None if it always is.
+
+    An unused optional key is still sent if repeated keys follow, so that those keep their positions.
+    """
     if key.is_optional and key.name == "shared":  # only subscriptions have shared payloads
         return f"{ord(SUBSCRIPTION_MARK)} in _name or _keys"
     if key.is_optional and key.name == "outcome" and is_last:  # only a request with an id has an outcome
@@ -142,7 +148,7 @@ def _command(script: LuaScript, arguments: list[_ArgumentSource]) -> str:
 def _argument_source(argument: Argument, script: LuaScript, given: Collection[str]) -> _ArgumentSource:
     name = argument.name
     if name in given:
-        is_number = bool(argument.default)  # for a text, 0 is a value
+        is_number = bool(argument.default)  # 0 means "not set" for a number, but is a real value for a text
         return _ArgumentSource(name, has_value=name if is_number else f"{name} or {name} == 0")
     if name == "latest_ms":  # the guard against clock jumps, which every call needs
         return _ArgumentSource(_IMPLICIT_ARGUMENTS[name], has_value="True")
@@ -154,7 +160,10 @@ def _argument_source(argument: Argument, script: LuaScript, given: Collection[st
 
 
 def _is_implicit(argument: Argument, script: LuaScript) -> bool:
-    """Whether an argument is added for the caller. In a script without a fingerprint, `keep_ms` is an ordinary one."""
+    """Whether the node supplies this argument, rather than the caller.
+
+    The node supplies `keep_ms` only to scripts that store the outcome of a request id. In others, it is unrelated.
+    """
     if argument.name == "keep_ms":
         return any(arg.name in ("fingerprint", "fingerprints") for arg in script.args)
     return argument.name in _IMPLICIT_ARGUMENTS

@@ -1,7 +1,7 @@
-"""Calls a script by the names in its header. Positions in KEYS and ARGV are computed here, so nobody has to write them.
+"""Builds script calls from named arguments. Their positions in KEYS and ARGV come from the script's header.
 
-Callers use the names in the scripts of their own release. The cluster may work with the scripts of another release,
-whose arguments are found by the same names.
+During an upgrade, the active scripts may be those of another release than this node's. Callers always use the names of
+their own release, which are matched with the names in the active script.
 """
 
 from collections.abc import Callable, Iterable
@@ -16,26 +16,32 @@ from simpul_server.store.scripts.script_reply import ReadReply, Unfit, readers_o
 from simpul_server.store.scripts.trusted_time import NO_BOUND
 
 _NOT_USED = (b"", "", b"0", "0", 0)
-"""Values that can be left out if a script has no such argument."""
+"""The values that mean "not set". An argument with such a value is dropped if the active script lacks it."""
 
 
 class Script(NamedTuple):
-    """A script, as its callers use it."""
+    """The name of a Lua script, and the options with which the node calls it."""
 
     name: str
     needs_memory: bool = False
-    """Whether Redis stores what is sent. Such a call is metered, and refused as the request's memory class says."""
+    """Whether Redis stores the call's data. If so, the call counts against the memory limit, and may be refused."""
     rank: Rank = Rank.OWN
     is_relied_on: bool = False
-    """Whether the response of this read-only script waits for the replicas, as that of every other script does."""
+    """Whether the response waits for the replicas although the script only reads. For a write, it always does."""
     is_sent_at_once: bool = False
     """Whether a call is flushed immediately instead of at the end of the event-loop iteration."""
     spans_partitions: bool = False
-    """Whether this read-only script has keys of several partitions. Any error reply counts as a refusal of that."""
+    """Whether this read-only script has Redis keys of several partitions, which a server or proxy may not allow.
+
+    Every error reply is then treated as a refusal that changed nothing.
+    """
     works_without_leader: bool = False
-    """Whether a node without a delegation lets this script run after a jump of the clock. It must grant nothing."""
+    """Whether the script may run after a clock jump while the node has no contact with the leader.
+
+    Only a script that grants nothing may set this.
+    """
     is_renewal: bool = False
-    """Whether it only extends leases that a client already has. Then it does not wait for an excused replica."""
+    """Whether the script only extends existing leases. It then skips the wait for `Copies.excused` replicas."""
 
 
 class Place(Protocol):
@@ -78,8 +84,7 @@ class ClusterValues:
 
 
 MakeCommand = Callable[..., tuple[Any, ...]]
-"""Makes a command from partition, name, request, cluster values, fence, repeated keys and items, and the arguments by
-name."""
+"""A function that builds an EVALSHA command. command_source.py generates it, and shows its parameters."""
 
 
 class Commands(NamedTuple):
@@ -94,8 +99,9 @@ class Commands(NamedTuple):
 
 
 def commands_of(own: LuaScript, active: LuaScript) -> Commands:
-    """Make these functions. `own` is the script of this release, whose names callers use. `active` is the script to
-    call. Raises Unfit.
+    """Build the functions that call a script and read its replies. Raises Unfit if the versions are incompatible.
+
+    `own` is this release's version of the script, whose names callers use. `active` is the version to call.
     """
     _check_items("key", own.keys, active.keys)
     _check_items("argument", own.args, active.args)

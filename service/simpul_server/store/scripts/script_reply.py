@@ -1,6 +1,7 @@
-"""Reads the reply of a script by the names in its header.
+"""Converts the array that a script returns into an object whose attributes have the names in the script's header.
 
-Callers use the names in the scripts of their own release, even if the script of another release replies.
+During an upgrade, the script that replies may be of another release. In this module, `sent` describes the values in
+that script's header, and `wanted` describes those that this release's callers read. They are matched by name.
 """
 
 from collections.abc import Callable, Iterable
@@ -41,7 +42,7 @@ _Getter = Callable[[list[Any]], Any]
 """Takes one value out of an array that Redis has sent."""
 
 _CONVERTERS: dict[str, Callable[[Any], Any]] = {"digits": lambda digits: int(digits or 0), "text": bytes.decode}
-"""By the kind of a value. Other kinds stay as Redis sends them."""
+"""The conversion for each type of value in a header. Values of other types stay as Redis sends them."""
 
 
 def readers_of(own: LuaScript, active: LuaScript) -> dict[bytes, ReadReply]:
@@ -57,7 +58,7 @@ def readers_of(own: LuaScript, active: LuaScript) -> dict[bytes, ReadReply]:
 
 
 def _reader(code: str, wanted: tuple[Value, ...] | None, sent: tuple[Value, ...]) -> ReadReply:
-    """`wanted` are the values that callers read, if they know the code. `sent` are those of the active script."""
+    """Build the function that reads replies with this code. `wanted` is None if this release does not know the code."""
     wanted = sent if wanted is None else wanted
     reply_class = _class(code, wanted, Reply, {"code": code, "is_ok": code == OK})
     getters = [_getter(value, sent) for value in wanted]
@@ -70,7 +71,7 @@ def _reader(code: str, wanted: tuple[Value, ...] | None, sent: tuple[Value, ...]
         if padding:
             array = array + padding[len(array) - shortest :]
         values = []
-        for get in getters:  # a comprehension costs a call
+        for get in getters:  # a loop is faster than a comprehension, which costs a function call
             values.append(get(array))
         reply: Reply = reply_class(*values)
         return reply
@@ -104,7 +105,10 @@ def _list_getter(wanted: Value, sent: Value, position: int | slice) -> _Getter:
 
 
 def _records_getter(wanted: Value, sent: Value, position: int | slice) -> _Getter:
-    """Records arrive as one flat list. They are read by column, so that a batch needs no Python code per record."""
+    """Build the function that takes a list of records out of a reply.
+
+    The records arrive as one flat list. It is sliced into columns, so that a batch needs no Python loop over records.
+    """
     record_class = _class(wanted.name.capitalize(), wanted.items, Record, {})
     columns = [_column_getter(item, sent.items) for item in wanted.items]
     size = len(sent.items)
@@ -112,7 +116,7 @@ def _records_getter(wanted: Value, sent: Value, position: int | slice) -> _Gette
 
     def get_records(array: list[Any]) -> list[Record]:
         values = array[position]
-        if is_unchanged and len(values) == size:  # such as the read of one cache key, for which columns cost too much
+        if is_unchanged and len(values) == size:  # a fast path for one record, as in the read of one cache key
             return [record_class(*values)]
         if not values:
             return []

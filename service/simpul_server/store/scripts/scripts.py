@@ -1,5 +1,8 @@
-"""Calls scripts by name, with one EVALSHA for each call. Every script checks the fence first. Each refusal by Redis
-becomes a typed error.
+"""Calls Lua scripts by name, with one EVALSHA for each call, and turns the errors of Redis into typed errors.
+
+Every call carries the fence, a text that names the current generation and script set. The script first compares it with
+the fence in its partition. If they differ, this node is out of date or Redis has lost data, and the script changes
+nothing. This module then has the mismatch resolved, and sends the call again. See docs/internals.md#the-fence.
 """
 
 import logging
@@ -61,20 +64,27 @@ class _Call:
     items: Sequence[Any]
     arguments: dict[str, Any]
     commands: Commands
-    """Those of the script to which it was last sent. Another one may be active when the reply arrives."""
+    """The functions for the script version that was last called. Another may be active when the reply arrives."""
     cluster: ClusterValues
     sent_at: float
-    """When it was last sent, by the steady clock."""
+    """When the call was last sent, by `steady_s`."""
     ignores_maxmemory: bool = False
     resends: int = 0
-    """How often it was sent again after a refusal of its fence."""
+    """How many times the call was sent again because of a fence mismatch."""
     resends_after_jump: int = 0
 
 
 _RESENDS_MAX = 2
-"""Two, because a new generation may begin while a call is repeated due to the previous one."""
+"""The most times that a call is sent again after a fence mismatch, or after a clock jump.
+
+It is two because another generation may begin during the first resend.
+"""
 _IGNORE_MAXMEMORY = 'redis.call("PERSIST", KEYS[1]) '
-"""A prelude that does what lua/lib/memory.lua does. The first key of a script is the fence, which has no TTL."""
+"""Lua that is put before a script to let it write above `maxmemory`, as lua/lib/memory.lua does.
+
+Redis checks its memory only at a script's first write. This write changes nothing, because KEYS[1] is the fence, which
+has no TTL.
+"""
 
 
 _CLOCK_AHEAD = b"clock_ahead"
@@ -89,8 +99,9 @@ class FenceSource(Protocol):
         """Why the partition cannot get the current fence, if that is known."""
 
     async def resolve_mismatch(self, seen: bytes | None, partition: int) -> bool:
-        """Try to bring this node and a partition to the same fence. The partition has `seen`, or none. Returns True if
-        the call that it refused should be sent again. This also has the leader check the partition's clock.
+        """Try to bring this node and a partition to the same fence, and have the leader check the partition's clock.
+
+        `seen` is the fence that the script reported, if any. Returns True if the refused call should be sent again.
         """
 
 
@@ -138,7 +149,7 @@ class Scripts:
         return self._links[first.number] is self._links[other.number]
 
     def is_nearly_full(self, partition: Partition) -> bool:
-        """Whether new work is refused there now."""
+        """Whether the partition's primary is so full that new work is refused."""
         return self._links[partition.number].memory.refusal is not None
 
     def memory_limit(self, partition: Partition) -> MemoryLimit:
@@ -192,24 +203,27 @@ class Scripts:
         self._links[partition.number].lease_memory.take(locks * LOCK_BYTES + text_bytes)
 
     async def call(self, script: Script, place: Place, request: Request = NOT_REPEATED, /, **arguments: Any) -> Any:
-        """Run a script on a place, with its arguments by the names in its header. Fence, channels and the values of the
-        request are added here.
+        """Run a script, and return its reply, whose attributes have the names in the script's header.
 
-        There are two further arguments. `keys` and `items` are lists of the repeated keys and arguments in the
-        header, one after the other.
+        `place` is the lock, topic, cache key or partition from which the Redis keys are built. `arguments` have the
+        names in the header. The common arguments, such as the fence and the request's fingerprint, are added here. The
+        special arguments `keys` and `items` are flat lists of the header's repeated keys and repeated arguments.
 
-        Returns the reply, with its values by their names in the header. Raises the registry's store and fence errors;
-        StoreNearlyFull for a call that needs memory; ScriptAbsent when the active set cannot do this; OutcomeUnknown
-        when the connection was lost after sending, or the write was not copied in time (see barrier.py). A call is sent
-        again only after a refusal that changed nothing: an unknown script, a fence that this node has caught up with
-        since, a time bound that has passed, or a slot that is elsewhere or is moving.
+        A call is sent again only after a refusal that changed nothing, such as an unknown script, a fence mismatch, an
+        expired time bound, or a hash slot that is moving or has moved.
+
+        Besides store and fence errors, this raises:
+
+        * StoreNearlyFull if the script needs memory and Redis has too little.
+        * ScriptAbsent if the active script set cannot serve the call.
+        * OutcomeUnknown if the connection was lost after sending, or the write was not copied in time (see barrier.py).
         """
-        # If these were parameters, Python would compare every argument with each of them.
+        # These are not named parameters, because Python would compare every keyword argument with their names.
         keys, items = arguments.pop("keys", ()), arguments.pop("items", ())
         name, partition = script.name, place.partition
         link = self._links[partition.number]
         started, sent_at = perf_counter(), steady_s()
-        try:  # the same as `_packed`, but without the cost of calling it
+        try:  # `_packed` is inlined here to save a function call
             commands = self._commands.get(name) or self._commands_of(name)
             make = commands.with_all_keys
             packed = hiredis.pack_command(
@@ -233,7 +247,7 @@ class Scripts:
         reply = await sent
         self.latency[name].observe(perf_counter() - started)
         if type(reply) is int:
-            reply = [b"ok", reply]  # this is the short form of a script's reply, because an array costs Redis more
+            reply = [b"ok", reply]  # scripts send a bare number for {OK, number}, because an array costs Redis more
         if type(reply) is list and (read := commands.readers.get(reply[0])) is not None:
             if link.barrier is not None and (commands.writes or script.is_relied_on):
                 await (link.barrier.renewal_passed() if script.is_renewal else link.barrier.passed())
@@ -261,7 +275,7 @@ class Scripts:
         return active.with_prelude(_IGNORE_MAXMEMORY) if call.ignores_maxmemory else active
 
     def _active_script(self, name: str, feature: str = "call") -> LuaScript:
-        """Raises ScriptAbsent, or the reason why the cluster has no scripts yet."""
+        """Return the active version of a script. Raises ScriptAbsent, or the reason why there are no scripts yet."""
         active = self._active.get(name)
         if active is None:
             if not self._version:
@@ -280,7 +294,7 @@ class Scripts:
         return ScriptAbsent(script=name, argument=str(error), version=self._version)
 
     async def _recover(self, call: _Call, link: Link, reply: Any) -> Reply:
-        """Sends the call again once the cause of its refusal is solved. The refused call had changed nothing."""
+        """Resolve an error reply, a fence mismatch or a clock refusal and resend the call, or raise an error."""
         while True:
             reply = await self._resend_after_errors(call, link, reply)
             if reply[0] not in _REFUSALS:
@@ -293,17 +307,21 @@ class Scripts:
             reply = await link.send(self._packed(call))
 
     async def _resolve_fence(self, call: _Call, reply: list[Any]) -> None:
-        """Returns when the fence was brought up to date."""
+        """Wait until a fence mismatch is resolved. Raises an error if that fails, or after too many resends."""
         partition, seen = call.place.partition, reply[1] if len(reply) > 1 else None
         call.resends += 1
         if call.resends > _RESENDS_MAX or not await self._fences.resolve_mismatch(seen, partition.number):
             raise self._fence_error(partition, reply)
 
     async def _resolve_time(self, call: _Call, *, redis_ms: int) -> None:
-        """Returns when a call that ran after its latest time may be sent again: at once if it was only slow, and after
-        a jump when the leader has restored the holds. Raises ClockAhead.
+        """Prepare to resend a call that was refused because the clock of Redis was past its `latest_ms`.
 
-        A slow call is refused again only if it is slower still, which the timeout of the connection ends.
+        That bound guards against clock jumps (see trusted_time.py). There are three cases:
+
+        * The call was only slow. Its bound is extended by the time that it took, so it is refused again only if it is
+          slower still. The timeout of the connection ends that series.
+        * This node has lost contact with the leader, and the script `works_without_leader`. It is sent without a bound.
+        * The clock has jumped. The call waits until the leader has restored the holds, or else raises ClockAhead.
         """
         partition, time, now_s = call.place.partition, self.trusted_time, steady_s()
         if not time.is_ahead(partition, redis_ms):
@@ -320,10 +338,11 @@ class Scripts:
                 raise self._fences.refusal_of(partition.number) or ClockAhead(partition=partition.number)
 
     async def _resend_after_errors(self, call: _Call, link: Link, reply: Any) -> Any:
-        """Sends the call again as long as errors say that it did not run and that the cause can be solved.
+        """Resend the call while Redis replies with an error that can be resolved, and return the final reply.
 
-        An unknown script is loaded, once for every primary on the way. Errors of a cluster say where to send the call.
-        The write of a step passes above `maxmemory`, while there is credit for that.
+        After NOSCRIPT, the script is loaded, at most once for each primary. After OOM, a write from a job's step may
+        exceed `maxmemory` while `Overdraft` has credit. A redirection of Redis Cluster is followed. Any other error is
+        raised.
         """
         needs_asking = False
         redirection = None
@@ -340,7 +359,8 @@ class Scripts:
                 redirection = redirection or self._primaries.new_redirection(call.place.partition)
                 hop = await redirection.next_hop(link, error) if redirection else None
                 if hop is None:
-                    if self._commands.get(call.script.name) is call.commands:  # else another set is active by now
+                    # The error's line number can be mapped to the source only if the same script is still active.
+                    if self._commands.get(call.script.name) is call.commands:
                         reply = hiredis.ReplyError(located_error(self._script_of(call), error))
                     raise self._typed(reply, link, may_have_written=not call.script.spans_partitions)
                 link, needs_asking = hop

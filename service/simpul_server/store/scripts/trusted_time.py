@@ -1,9 +1,11 @@
-"""The trusted time of Redis: what its clock would show at most, had it not jumped forwards since the holds were last
-restored. No I/O except for the steady clock.
+"""Detects forward jumps of the clock of Redis, which would end leases early. This module does no I/O.
 
-The leader follows each primary's clock (decisions/generations/clock_control.py), and sends the result with each
-delegation. A call that can grant a lock, or report that a hold has ended, carries the latest time at which it may run.
-A script that reads a later time changes nothing (lua/lib/time_bound.lua).
+The trusted time is the latest time that this clock could show if it had not jumped since the holds were last restored.
+The leader derives it from readings of each primary's clock (decisions/generations/clock_control.py), and sends it to
+the nodes. Between readings, each node advances it by its own monotonic ("steady") clock.
+
+A call that can grant a lock, or report that a hold has ended, carries the latest time at which it may run. A script
+that reads a later time changes nothing (lua/lib/time_bound.lua).
 """
 
 from collections.abc import Sequence
@@ -16,16 +18,22 @@ from simpul_server.runtime.clock import steady_s
 JUMP_TOLERANCE_S = 0.5
 """The leader restores the holds if a reading proves that the clock is further ahead than this."""
 CALL_TOLERANCE_S = JUMP_TOLERANCE_S + 0.1
-"""How far ahead the clock may be for a call. This is more, so that the leader can prove the jump that a call meets."""
+"""How far the clock may be ahead of the trusted time before a script refuses a call.
+
+It exceeds the leader's tolerance, so that the leader also detects any jump that made a script refuse.
+"""
 SLEW_MAX = 1 / 12
-"""The fraction by which chrony speeds up a clock to correct it."""
+"""The largest fraction by which chrony speeds up a clock to correct it gradually, which is called slewing."""
 SLEW_S_MAX = 15.0
-"""For how many seconds after the last reading a slewing clock is allowed for. This outlasts a default delegation."""
+"""For how long after the last reading the bound keeps growing to allow for slewing.
+
+It is longer than a node may grant locks without contact with the leader, by default.
+"""
 REFUSAL_SHOWN_S = 5.0
 """For how long a request that failed because of a jump shows in the status, unless the holds are restored."""
 NO_BOUND = 0
 _DRIFT = 2 * CLOCK_DRIFT_MAX / (1 - CLOCK_DRIFT_MAX)
-"""Both clocks may drift, in opposite directions."""
+"""The highest rate at which the clocks of a node and of Redis diverge, when they drift in opposite directions."""
 
 
 class ClockReading(NamedTuple):
@@ -54,9 +62,9 @@ class TrustedTime:
     def __init__(self) -> None:
         self._offsets: list[_Offset | None] = [None] * PARTITIONS
         self.delegated_until = 0.0
-        """When this node's delegation ends, by the steady clock."""
+        """When this node's delegation, its time-limited right to grant locks, ends by the steady clock."""
         self.warnings: tuple[str, ...] = ()
-        """The leader's reasons why leases are not protected, or were not."""
+        """The leader's warnings that leases are not protected against clock jumps, or were not."""
         self._refusal: tuple[Partition, int, float] | None = None
         """The partition, the time of Redis and the steady time of the last call that failed because of a jump."""
 
@@ -72,7 +80,7 @@ class TrustedTime:
         return int((now_s + offset.max_at(now_s) + CALL_TOLERANCE_S + delay_s) * 1000)
 
     def is_ahead(self, partition: Partition, redis_ms: int) -> bool:
-        """Whether a time that Redis has already replied with proves a jump. A slow call never does."""
+        """Whether a time in a reply is beyond the bound even now. That proves a jump, and not just a slow call."""
         latest_ms = self.latest_ms(partition)
         return latest_ms != NO_BOUND and redis_ms > latest_ms
 
@@ -87,11 +95,13 @@ class TrustedTime:
         partition, redis_ms, at_s = self._refusal
         return partition if steady_s() - at_s < REFUSAL_SHOWN_S and self.is_ahead(partition, redis_ms) else None
 
-    # The leader
+    # Called on the leader
 
     def follow(self, partition: Partition, reading: ClockReading) -> bool:
-        """Follow the clock backwards at once, and forwards as far as drift and slewing explain. Returns False, and
-        changes nothing, if the reading proves a jump."""
+        """Update the trusted time from a reading. Returns False, and changes nothing, if the reading proves a jump.
+
+        The trusted time follows the clock backwards at once, but forwards only as far as drift and slewing explain.
+        """
         offset, seen = self._offsets[partition.number], _offset_of(reading)
         if offset is not None:
             allowed_s = offset.max_at(reading.received_at)
@@ -114,11 +124,14 @@ class TrustedTime:
         """The trusted time of each partition at a time of the steady clock; 0 if it has none."""
         return tuple(int((at_s + offset.max_at(at_s)) * 1000) + 1 if offset else 0 for offset in self._offsets)
 
-    # The other nodes
+    # Called on the other nodes
 
     def learn(self, times_ms: Sequence[int], sent_at: float) -> None:
-        """Take over the leader's times for the arrival of a report that was sent at `sent_at`. A delay of the report
-        only makes the bounds later. A leader of an earlier release sends no times."""
+        """Adopt the trusted times from the leader's response to a report that this node sent at `sent_at`.
+
+        The times refer to the report's arrival, so a network delay only loosens the bounds. A leader of an earlier
+        release sends no times, and calls then carry no bound.
+        """
         offsets = [_Offset(time_ms / 1000 - sent_at, sent_at) if time_ms else None for time_ms in times_ms]
         self._offsets = offsets or [None] * PARTITIONS
 

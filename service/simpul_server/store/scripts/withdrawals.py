@@ -1,9 +1,10 @@
-"""Removes from Redis what abandoned requests have left: places in wait queues, and grants and deliveries that no client
-received.
+"""Cleans up in Redis after abandoned requests, and retries the cleanup while Redis does not respond.
 
-A remaining place would keep others from a free lock, or a message from its consumers. It exists for as long as the
-session of its node, which lasts while any request waits on this node in that partition. So if Redis does not respond,
-the withdrawal is retried.
+A request that times out or whose client disconnects can leave an entry in a wait queue, or a grant or delivery that no
+client has received. Removing those is called a withdrawal.
+
+A leftover queue entry would keep others from a free lock, or a message from its consumers. It lasts as long as this
+node's session in the partition, which is renewed while any other request waits there. So it must be removed explicitly.
 """
 
 import asyncio
@@ -20,8 +21,10 @@ log = logging.getLogger("simpul.store")
 RETRY_S = 1.0
 """The pause in seconds before a withdrawal is retried."""
 PENDING_MAX = 10_000
-"""Beyond this number, a withdrawal is not retried. Then places end with the session, and grants and deliveries when
-they expire."""
+"""The most withdrawals that are kept for a retry.
+
+Further ones are dropped. Their queue entries then end with the session, and their grants and deliveries expire.
+"""
 
 Withdraw = Callable[[], Awaitable[object]]
 """One call of a script that can safely be repeated. Raises the store's errors."""
@@ -39,7 +42,7 @@ class Withdrawals:
         self._on_postponed = on_postponed
         self._is_waiting = is_waiting
         self._pending: dict[Partition, dict[Hashable, _Pending]] = {}
-        """The key is the waiter id if only places are given up, and otherwise the function that withdraws."""
+        """The withdrawals to retry in each partition, indexed by waiter id with `only_places`, or else by function."""
         self._task: asyncio.Task[None] | None = None
         self._is_stopped = self._has_dropped = False
 
@@ -48,14 +51,14 @@ class Withdrawals:
         await background.stop(self._task)
 
     async def run(self, partition: Partition, waiter: bytes, withdraw: Withdraw, *, only_places: bool = False) -> bool:
-        """Withdraw a request. Returns False if Redis did not respond.
+        """Withdraw a request. Returns False if the call to Redis failed.
 
-        The withdrawal is then tried again once a second, also if this call is cancelled because the client leaves. It
-        pauses while the client's retry of the request waits on this node, because both have the same place. It is
-        given up when the node stops, or beyond PENDING_MAX.
+        After a failure or a cancellation, the withdrawal is retried once a second. It pauses while the client's retry
+        of the request waits on this node, because that retry uses the same queue entry. It is given up when the node
+        stops, or if PENDING_MAX others are pending.
 
-        `only_places` says that the withdrawal ends no grant. Only one such withdrawal is kept for each waiter, so that
-        retries of a request cannot fill the list.
+        `only_places` says that the withdrawal only removes queue entries, and ends no grant. Only one such withdrawal
+        is kept for each waiter, so that the retries of one request cannot fill the list.
         """
         key = waiter if only_places else withdraw
         try:
