@@ -1,8 +1,11 @@
-"""Combines the puts that the tasks of an event loop begin in the same iteration into one request with one id.
+"""Combines the puts that tasks begin in the same event-loop iteration into a group, which is sent as one request.
 
-A put is sent at once if no other is pending. Concurrent ones ask the node whether it combines puts, and are combined
-from then on. If a request is refused, each of its puts is sent alone, and so gets its own retries and errors.
-Those puts then arrive behind later calls, so a put that looks invalid joins no group.
+A put is sent at once if no other is pending. Concurrent puts use a header to ask whether the node accepts combined
+requests, and are combined once it has said so.
+
+If a combined request is refused, each of its puts is sent separately, and gets its own retries and errors. Later calls
+may have overtaken them by then. To keep that rare, a put that looks invalid joins no group.
+
 `combined-puts.ts` has the same rules, and "Combined puts" in docs/internals.md has the protocol.
 """
 
@@ -29,15 +32,15 @@ from simpul.transport.request_id import new_request_id
 from simpul.transport.retry_policy import Exchange
 
 CALLS_MAX = 16
-"""Small, so that the client can prepare one request while the node handles another."""
+"""The most puts in one request. It is small, so that the client prepares one request while the node handles another."""
 BYTES_MAX = 7_500
-"""For the puts of one request. Some firewalls refuse bodies above 8 kB, and nginx buffers them in files."""
+"""The most bytes of puts in one request. Some firewalls refuse bodies above 8 kB, and nginx buffers them in files."""
 PAUSE_S = 10.0
 """For how many seconds no puts are combined after a combined request has failed."""
 HEADER = {"Simpul-Combine": "1"}
 _OFFER = b'"combines":true'
 _OWN_ID = b',"request_id":'
-"""Begins the last field of a single put. It is cut off, because a combined request has one id for all puts."""
+"""The start of the last field in a single put's body. That field is cut off, because a group has one request id."""
 
 
 class Client(Protocol):
@@ -56,7 +59,7 @@ class _Put(msgspec.Struct):
 
 
 class _Group:
-    """The puts of one request. Its task ends when all their callers are cancelled."""
+    """The puts that share one request, and the task that sends it. The task is cancelled once no caller waits."""
 
     task: asyncio.Task[None]
 
@@ -98,9 +101,9 @@ _decode = msgspec.json.Decoder(_Stored).decode
 class CombinedPuts:
     def __init__(self) -> None:
         self.unsent_groups: list[_Group] = []
-        """They are sent in the next iteration at the latest."""
+        """The groups that have not been sent yet. They are sent in the next iteration at the latest."""
         self._open_group: _Group | None = None
-        """The last unsent group. Only it takes further calls."""
+        """The latest unsent group, which is the only one that further puts can join."""
         self._loop = asyncio.get_running_loop()
         self._is_offered = False
         self._paused_until = 0.0
@@ -138,13 +141,17 @@ class CombinedPuts:
     async def flush(self) -> None:
         """Waits until `unsent_groups` are sent, so that requests leave in the order of their calls."""
         last = self.unsent_groups[-1]
-        self._open_group = None  # a later call must not overtake the caller
+        self._open_group = None  # a put that joined this group later would overtake the caller's request
         while last in self.unsent_groups:  # noqa: ASYNC110 - one iteration, unless its task must be started again
             await asyncio.sleep(0)
 
     async def flush_before(self, client: Client, call: Call, headers: Mapping[str, str], timeout_s: float) -> None:
-        """Flushes before another request, which a shutdown in that iteration must not drop."""
-        # `send` finishes a put, and nobody needs a grant or the response to a long poll.
+        """Flushes the unsent puts before `call` is sent.
+
+        If the event loop shuts down during this wait, `call` is still sent, as it would have been without the wait.
+        """
+        # A put needs no protection here, because `send` completes it. A program that is ending needs neither a new lock
+        # nor the response to a long poll.
         may_be_dropped = call.may_combine or call.waits_s or call.path == "/lock/acquire"
         is_guarded = not (may_be_dropped or self._guard.is_shutting_down())
         try:
@@ -180,7 +187,7 @@ class CombinedPuts:
         return group
 
     def _start(self, group: _Group) -> None:
-        # Not `create_task`, because an eager task factory would send the group before others can join.
+        # The Task is constructed directly, because an eager task factory would send the group before others can join.
         group.task = asyncio.Task(self._send_group(group), loop=self._loop, name="simpul puts")
         group.task.add_done_callback(partial(self._on_task_done, group))
 
@@ -190,8 +197,8 @@ class CombinedPuts:
             self._open_group = None
 
     def _on_task_done(self, group: _Group, task: asyncio.Task[None]) -> None:
-        """No caller waits forever, however the task has ended."""
-        if group in self.unsent_groups:  # it was cancelled before it began
+        """Restarts the group's task or fails its remaining puts, so that no caller waits forever."""
+        if group in self.unsent_groups:  # the task was cancelled before it began
             if group.waiting:
                 self._start(group)
                 return
@@ -214,7 +221,7 @@ class CombinedPuts:
         except NothingStored as refusal:
             self._pause()
             outcomes += [refusal] * len(group.puts)
-        except Exception as error:  # each caller raises it
+        except Exception as error:  # each caller gets its own copy of the error
             self._pause()
             for put in group.waiting:
                 put.outcome.set_exception(copy.copy(error).with_traceback(error.__traceback__))
@@ -253,7 +260,8 @@ async def _send_despite_cancel(group: _Group, exchange: Exchange, headers: Mappi
         try:
             return await group.client._send(exchange.call, headers, group.timeout_s, exchange)
         except asyncio.CancelledError:
-            await asyncio.sleep(0)  # at a shutdown, the cancelled callers begin to wait again
+            # At a shutdown, the callers were cancelled too. This lets them resume waiting (see `_on_cancelled`).
+            await asyncio.sleep(0)
             if not group.waiting:
                 raise
             group.task.uncancel()

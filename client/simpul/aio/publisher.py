@@ -1,4 +1,4 @@
-"""Publishes messages for the tasks of an event loop, which share requests."""
+"""Sends the async client's publishes. Concurrent publishes to one topic share a request."""
 
 from __future__ import annotations
 
@@ -35,8 +35,10 @@ class _Publishing:
 
 
 class Publisher:
-    """Sends the messages that the tasks of one event loop publish to one topic. Messages that are published during a
-    request share the next one."""
+    """Sends the messages that the tasks of one event loop publish to one topic.
+
+    One request is in flight at a time. The messages that are published meanwhile share the next request.
+    """
 
     def __init__(self, client: _Client, topic: str) -> None:
         self._client = client

@@ -1,7 +1,8 @@
 """Lets pending requests finish when a program cancels all its tasks, as `asyncio.run` does at its end.
 
-A call cannot see who has cancelled it. So a sentinel task exists while several calls are pending. No caller knows that
-task, so it is cancelled only together with all others.
+A cancelled call cannot tell a shutdown from a cancellation of that call alone. So an idle sentinel task exists while
+several calls are pending. The program has no reference to that task, so its cancellation means that all tasks are being
+cancelled.
 """
 
 from __future__ import annotations
@@ -33,7 +34,7 @@ class ShutdownGuard:
         self._has_warned = False
 
     def enter(self) -> bool:
-        """Returns False for a call that begins in the grace period: the shutdown cannot be what cancels it."""
+        """Counts a pending call. Returns False if the shutdown has already begun, and so cannot cancel this call."""
         self.pending += 1
         if self._sentinel is not None:
             return not self._sentinel.cancelling()

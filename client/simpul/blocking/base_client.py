@@ -48,8 +48,8 @@ _WATCHING = "simpul-declarations"
 class _ProcessState:
     """The connections and threads of a client in one process.
 
-    They are made at first use. gunicorn's gevent worker patches `threading` and `ssl` only after the import and the
-    fork, and what was made before would block all greenlets.
+    They are created on first use. gunicorn's gevent worker patches `threading` and `ssl` only after the import and the
+    fork, and objects that were created before that would block all greenlets.
     """
 
     def __init__(self, headers: Headers, tls: Authority | None) -> None:
@@ -58,20 +58,23 @@ class _ProcessState:
         self.renewals = CallThreads("simpul-renewals")
         self.senders = CallThreads("simpul-publishes")
         self.publishers: dict[bool, dict[str, Publisher]] = {False: {}, True: {}}
-        """By `fail_fast` and topic: a call that fails fast must not share a request with one that retries."""
+        """The publishers by `fail_fast` and topic. A fail-fast call must not share a request with one that retries."""
         self.settings_gates: dict[GateKey, SettingsGate[threading.Lock]] = {}
         self.watching: threading.Event | None = None
-        """Ends the thread that watches the declarations, if there is one."""
+        """The event that stops the `_watch` thread, or None if that thread is not running."""
         self.starting = threading.Lock()
 
 
 @explains_arguments
 class BaseClient:
-    # `with_fail_fast` shares `__dict__` between two clients, so the one attribute in which they differ is a slot.
+    # A view from `with_fail_fast` shares this client's `__dict__`, so `_fail_fast` is kept in `__slots__` instead.
     __slots__ = ("__dict__", "__weakref__", "_fail_fast")
 
     _process_state: ProcessLocal[_ProcessState] | None = None
-    """Set at first use: the twin of another client gets its headers after `__init__`, and older pickles lack it."""
+    """The state of each process, which is created on first use rather than in `__init__`.
+
+    A client that copies another's settings gets its headers after `__init__`, and older pickles lack this attribute.
+    """
 
     def __init__(
         self,
@@ -89,7 +92,7 @@ class BaseClient:
         self._timeout_s = require_seconds(timeout)
         warn_of_hours("timeout", self._timeout_s, "A call takes that long if no node responds.")
         self._headers = Headers(self._nodes, self._key)
-        context_of(tls)  # refuses a wrong one now
+        context_of(tls)  # raises now if `tls` is invalid, rather than at the first request
         self._tls = tls if tls is None or isinstance(tls, ssl.SSLContext) else os.path.abspath(tls)
         self._workers: list[RegisteredWorker] = []
         self._relays: list[OutboxRelay] = []
@@ -234,7 +237,10 @@ class BaseClient:
 
 
 def _watch(client: ref[BaseClient], ended: threading.Event) -> None:
-    """Restores the declarations of a client after Redis was emptied, until the client is closed or dropped."""
+    """Checks periodically whether Redis was emptied, and if so sends the client's declarations again.
+
+    The checks end when the client is closed or garbage collected.
+    """
     while not ended.wait(declarations.POLL_INTERVAL_S) and (instance := client()):
         instance._run(instance._declared.watch())
         del instance

@@ -44,10 +44,10 @@ class Connections:
         connect_timeout_s: float,
         response_timeout_s: float,
     ) -> tuple[int, str | None, bytes]:
-        """Send a request. Returns status, Retry-After and body of the response. Raises ConnectionFailed.
+        """Send one attempt of a request, and return the status, Retry-After and body. Raises ConnectionFailed.
 
-        After a failure or a 502, 503 or 504, no idle connection to this address is used again. They may all lead to
-        one useless node behind a balancer, or the balancer may have forgotten them.
+        After a failure or a 502, 503 or 504, all idle connections to this address are closed. Behind a load balancer,
+        they may all lead to the same failed node, or the balancer may have dropped them.
         """
         idle = self._idle[url]
         connection = _pop(idle) if len(idle) > call.spared_connections else None
@@ -91,7 +91,7 @@ class Connections:
         _close(self._idle)
 
     def _read(self, url: str, call: Call, connection: Connection, timeout_s: float) -> Response:
-        """Raises OSError."""
+        """Read the response, and meanwhile check that a wait has not been lost (see `lost_waits`). Raises OSError."""
         if not call.may_get_lost:
             return connection.read()
         deadline = monotonic() + timeout_s
@@ -137,7 +137,7 @@ def _close_all(idle: deque[Connection]) -> None:
 
 
 def _pop(idle: deque[Connection]) -> Connection | None:
-    """Another thread may take the last one at any moment."""
+    """Take an idle connection, or return None. A check for emptiness would race with other threads."""
     try:
         return idle.pop()
     except IndexError:

@@ -25,7 +25,7 @@ ON_LOST_THREAD = "simpul-on-lost"
 
 
 def _new_event() -> threading.Event:
-    """Looks up the class only now, because gevent may replace it after the import."""
+    """Creates an Event. The class is looked up at each call, because gevent may replace it after the import."""
     return threading.Event()
 
 
@@ -34,15 +34,17 @@ class Held(Hold):
     """A lock that this thread holds. It is renewed in the background until it is released."""
 
     lost = LazyAttribute(_new_event)
-    """Set as soon as the lock is lost, before others can get it. A release sets it only if it finds the loss, or
-    comes through the lock object, from another thread whose own hold has ended."""
+    """An event that is set as soon as the lock is lost, before others can get it. An ordinary release does not set it.
+    A release does if it finds the lock lost, or if another thread, whose own hold has already ended, ends this hold
+    with `lock.release()`.
+    """
 
     def __init__(self, client: BaseClient, options: LockOptions, owner: str, reply: Reply, claim: Claim) -> None:
         super().__init__(options, owner, reply, claim)
         self._client = client
         self._timers = client._timers
         self._pending_on_lost = [] if options.on_lost is None else [options.on_lost]
-        """Several threads may find the loss. The one that pops the function calls it."""
+        """`on_lost`, until it is called. Several threads may find the loss, and only one can pop it from the list."""
         self._end_timer: Timer | None = None
         self._renewal_timer: Timer | None = None
         if self._is_renewed:
@@ -132,7 +134,8 @@ class Held(Hold):
     # -- notifying the program
 
     def _on_foreign_release(self) -> None:
-        self._pending_on_lost.clear()  # it may end a program that has only handed its hold over
+        # `on_lost` is not called, because it may end a program that has passed its hold on deliberately.
+        self._pending_on_lost.clear()
         self.lost.set()
 
     def _raise_if_lost(self) -> None:
@@ -141,7 +144,7 @@ class Held(Hold):
             super()._raise_if_lost()
 
     def _notify_from_caller(self) -> None:
-        """Never runs `on_lost` in the caller's thread, which may hold a mutex that `on_lost` needs."""
+        """Sets `lost`, and starts `on_lost` in a new thread, because the caller may hold a mutex that it needs."""
         self.lost.set()
         if self._pending_on_lost and not self._is_released:
             with suppress(RuntimeError):  # no thread can start, so a timer or a reader of `lost` will call it

@@ -1,8 +1,8 @@
-"""Publishes messages for the threads of a client, which share requests.
+"""Sends the blocking client's publishes. Concurrent publishes to one topic share a request.
 
-A thread that is alone sends its message itself. The messages of all others are sent by a thread of the client. So no
-caller waits for another caller. The other caller could be interrupted, killed as a greenlet, or paused by the signal
-handler that now publishes.
+If no other publish is pending, a thread sends its message itself. Otherwise a background thread of the client sends it.
+No caller sends for another, because the sending caller could be interrupted, killed as a greenlet, or paused by the
+very signal handler that now publishes.
 """
 
 from __future__ import annotations
@@ -52,8 +52,7 @@ class _Publishing:
 
 
 class Publisher:
-    """Sends the messages that the threads publish to one topic. Those that are published during a request share the
-    next one."""
+    """Sends the messages for one topic. Those that are published during a request share the next request."""
 
     def __init__(self, client: _Client, topic: str, threads: CallThreads) -> None:
         self._client = client
@@ -85,7 +84,7 @@ class Publisher:
             self._send_all()
 
     def _send_all(self) -> None:
-        # A message that came just before the release has started no thread, so this checks again.
+        # A message that arrived just before `_sending` was released has started no thread, so the loop checks again.
         while self._waiting and self._sending.acquire(blocking=False):
             try:
                 batcher: Batcher[_Publishing] = Batcher(self._topic)

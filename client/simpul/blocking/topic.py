@@ -166,7 +166,8 @@ class Topic(TopicAdmin[Data]):
             job = current_family_job()
             if job is None or error.is_repeat:
                 raise
-        # Only a request that is not shared with other callers can borrow an ancestor's place.
+        # An ancestor that waits for this job can lend its share of the full topic's `max_length`. The request must name
+        # the job for that, so it cannot be shared with other callers.
         (published,) = self._client._run(publish_all(self.name, [message], job))
         return published
 

@@ -1,4 +1,7 @@
-"""Predicts whether a node accepts a put. Only the node refuses one, so a doubt merely keeps it out of a group."""
+"""Predicts whether a node will accept a put, so that an invalid one does not fail a combined request.
+
+A put that looks invalid is still sent, but separately. Only the node refuses it.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +14,7 @@ from simpul.api_types import CACHE_TTL_MS_MAX, NAME_BYTES_MAX, PAYLOAD_DEPTH_MAX
 
 _CONTROL = re.compile("[\x00-\x1f\x7f-\x9f]")
 _ALIKE = bytes.maketrans(b"123456789{", b"000000000[")
-"""Makes all digits alike, and all opening brackets."""
+"""Maps every digit to 0 and `{` to `[`, so that simple searches find huge numbers and possibly deep nesting."""
 _DIGITS_OF_LARGEST_DOUBLE = b"0" * 309
 
 
@@ -24,7 +27,7 @@ _decode = msgspec.json.Decoder(_CheckedFields).decode
 
 
 def looks_valid(body: bytes) -> bool:
-    """`body` is the request of a small put without options."""
+    """Whether a node will probably accept `body`, the encoded request of a small put without options."""
     if len(body) > 2 * PAYLOAD_DEPTH_MAX:
         outline = body.translate(_ALIKE)
         if outline.count(b"[") > PAYLOAD_DEPTH_MAX or _DIGITS_OF_LARGEST_DOUBLE in outline:

@@ -1,4 +1,4 @@
-"""Sends the writes of one client, and reports them to its local cache."""
+"""Sends one client's cache writes, and drops the affected copies from its in-process cache."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from simpul.errors import FieldUnknown
 from simpul.transport.call import Call, Flow, Reply, call
 
 FALLBACK_S = 10.0
-"""How many seconds a field is left out after a node has refused it."""
+"""For how many seconds puts leave out `evictable` after an old node has refused that field."""
 SKIPS_LOGGED_EVERY_S = 60.0
 _log = logging.getLogger("simpul")
 
@@ -46,7 +46,7 @@ class CacheWriter:
             return (yield request)
 
     def invalidate(self, keys: Sequence[str], tag: str | None = None, prefix: str | None = None) -> Flow[int]:
-        """A tag or a prefix drops all copies. Their tags are not known here."""
+        """Removes values. A tag or a prefix drops all local copies, because their tags are not known here."""
         if not keys and tag is None and prefix is None:
             return 0
         with self._local.writing(keys or None):
@@ -59,7 +59,7 @@ class CacheWriter:
         return self._dropping_copies(request, flow) if self._local.entries_max else flow
 
     def write_keeping_ttl(self, request: PutRequest, *, evictable: bool) -> Flow[Reply]:
-        """Never shares a request. The node refuses it if it is `evictable`."""
+        """Sends a put with `keep_ttl`, never combined with others. The node refuses it if it is also `evictable`."""
         keeping = msgspec.structs.replace(request, keep_ttl=True, evictable=evictable or None)
         with needing("keep_ttl", "0.14.0"):
             return (yield from self.change(request.key, call(keeping)))
@@ -72,8 +72,10 @@ class CacheWriter:
     def _put(
         self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool, lane: str
     ) -> Flow[Reply]:
-        """Falls back to ordinary values on nodes that do not know `evictable`. The fallback keeps the request id: nodes
-        treat a put with and without it as the same request."""
+        """Sends a put, and repeats it without `evictable` if the node is too old to know that field.
+
+        The repeat keeps the request id, because newer nodes ignore `evictable` when they compare a retry.
+        """
         if evictable and steady_s() >= self._fallback_until:
             try:
                 reply = yield call(msgspec.structs.replace(request, evictable=True), is_optional=is_optional, lane=lane)
@@ -88,7 +90,7 @@ class CacheWriter:
         return (yield call(request, is_optional=is_optional, lane=lane, may_combine=may_combine))
 
     def _warn_if_skipped(self, reply: Reply) -> None:
-        # The response has no text of the user's, so it need not be decoded.
+        # A substring search is enough, because the response contains no text from the user.
         if b'"skipped"' in reply.body and (now := steady_s()) >= self._skip_logged_at + SKIPS_LOGGED_EVERY_S:
             self._skip_logged_at = now
             _log.warning(

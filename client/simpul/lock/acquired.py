@@ -1,8 +1,8 @@
-"""The holds that a lock object got with `acquire()`, and which of them its `release()` ends.
+"""Tracks the holds that a lock object got with `acquire()`, and decides which of them a `release()` ends.
 
-A caller ends its own hold. One that has none ends the only hold there is, because frameworks run the two halves of a
-piece of work in different threads. But the `finally` of work that did not get the lock, or lost it, must not end the
-hold of other work.
+A caller normally releases its own hold. A caller without a hold releases the object's only hold, because frameworks may
+acquire in one thread and release in another. But a `release()` in the `finally` of code that did not get the lock, or
+has lost it, must not end somebody else's hold.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from weakref import WeakSet
 from simpul.lock.blocks import AnyHold
 
 _LOST_MAX = 100
-"""How many lost holds wait for their `release()`. A program may let all its holds expire."""
+"""The most lost holds that are remembered for their `release()`, which a program may never call."""
 _log = logging.getLogger("simpul")
 
 
@@ -30,7 +30,7 @@ _caller: ContextVar[Caller | None] = ContextVar("simpul_asker", default=None)
 
 
 def current_caller(name: str) -> Caller:
-    """The caller, which has this name as a thread or task."""
+    """Return the Caller for the current context. `name` is the name of the running thread or task."""
     caller = _caller.get()
     if caller is None or caller.name != name:
         caller = Caller(name)
@@ -41,14 +41,17 @@ def current_caller(name: str) -> Caller:
 class Acquired(Generic[AnyHold]):
     def __init__(self) -> None:
         self._holds: dict[AnyHold, set[str]] = {}
-        """The latest last, with the names of their callers."""
+        """The holds, oldest first, each with the names of the threads or tasks that acquired it."""
         self._without_hold: WeakSet[Caller] = WeakSet()
         """Callers whose last `acquire()` has given them no hold."""
         self._former_holders: WeakSet[Caller] = WeakSet()
         self._has_warned = False
 
     def begin_acquire(self, caller: Caller) -> None:
-        """Counts the caller as without a hold until `add`. Forgets the oldest lost holds, and a parent process's."""
+        """Mark the caller as having no hold until `add` is called.
+
+        This also forgets the oldest lost holds, and the holds that were inherited from a parent process.
+        """
         self._without_hold.add(caller)
         lost = [held for held in self._unreleased() if not held.left]
         for held in [*self._holds]:
@@ -56,18 +59,18 @@ class Acquired(Generic[AnyHold]):
                 self._holds.pop(held, None)
 
     def add(self, held: AnyHold, caller: Caller, runner: str) -> None:
-        """Records a granted hold. `runner` names the task that has acquired it for the caller."""
+        """Record a granted hold. `runner` names the task that ran the acquire, which `wait_for` may have created."""
         for earlier in [*self._holds]:
-            if earlier._is_released:  # kept until now, because its release may need a repeat
+            if earlier._is_released:  # it was kept until now, in case its release had to be repeated
                 self._holds.pop(earlier, None)
         self._holds[held] = {caller.name, runner}
         self._former_holders.add(caller)
         self._without_hold.discard(caller)
 
     def to_release(self, caller: Caller, runner: str, *, has_blocks: bool) -> AnyHold | None:
-        """The hold that this caller's `release()` ends, if any.
+        """Return the hold that this caller's `release()` ends, or None.
 
-        `has_blocks`: whether the lock object also has holds of `with` blocks. Only their ends release those.
+        `has_blocks` says whether the lock object also has open `with` blocks. Their holds end only with those blocks.
         """
         holds = self._unreleased()
         for held in reversed(holds):
@@ -77,11 +80,11 @@ class Acquired(Generic[AnyHold]):
             self._without_hold.discard(caller)
             return None
         if not holds:
-            # A failed release is repeated only if no hold is open. Otherwise the repeat could use up the only
-            # `release()` of the open hold, which would then be renewed forever.
+            # A failed release is repeated only if there is no unreleased hold. Otherwise this call may be the only
+            # `release()` that the unreleased hold gets, and without it the hold would be renewed forever.
             return next((held for held in reversed([*self._holds]) if held._may_repeat_release), None)
-        # A lost hold comes first. If this call was meant for the current hold, the `release()` for the lost hold is
-        # still to come, and ends the current one.
+        # A lost hold is released before a live one. If this call was meant for the live hold, the `release()` for the
+        # lost hold is still to come, and will end the live one.
         lost = next((held for held in holds if not held.left), None)
         if lost or len(holds) > 1 or has_blocks:
             return lost
@@ -90,7 +93,11 @@ class Acquired(Generic[AnyHold]):
         return holds[0]
 
     def _report_second_release(self, held: AnyHold) -> None:
-        """A hand-over between pool threads looks the same, so the hold still ends."""
+        """Warn that a caller whose own hold has ended is releasing another caller's hold.
+
+        That may be a second `release()` by mistake. The hold still ends, because a correct program looks the same if it
+        passes holds between pool threads.
+        """
         held._on_foreign_release()
         if not self._has_warned:
             self._has_warned = True

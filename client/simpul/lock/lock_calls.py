@@ -1,4 +1,8 @@
-"""The calls in which a job acquires or releases locks. Such a branch is busy, although it runs no step."""
+"""Tracks the locks that a running job acquires, holds and releases.
+
+A durable job may run several concurrent branches, and its worker needs to know which of them still have work to do. A
+branch that is acquiring or releasing a lock is busy, although it runs no step.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +29,7 @@ class Granted(Protocol):
 
 
 MustWaitFor = Callable[[list[Granted]], bool]
-"""Whether a request waits for as long as these holds last."""
+"""A function that says whether an acquire is blocked for as long as the given holds last."""
 
 
 @dataclass(eq=False)
@@ -37,7 +41,7 @@ class LockCall:
 
 
 class LockCalls:
-    """The calls of one run, from any of its tasks and threads."""
+    """The lock calls of one run of a job, from any of its tasks and threads."""
 
     def __init__(self) -> None:
         self.is_used = False
@@ -70,7 +74,7 @@ class LockCalls:
             self.in_flight.discard(call)
 
     def _restart_waiters(self, released: set[str]) -> None:
-        """The time that a branch has waited for another branch does not count."""
+        """Reset the start time of the calls for these locks, so that their wait for another branch does not count."""
         now = steady_s()
         for call in self.in_flight.copy():
             if not released.isdisjoint(call.names):
@@ -94,7 +98,7 @@ class ProcessHolds:
             self.was_any_held_since_stop = True
 
     def on_stop(self) -> None:
-        """Call this before the job learns of the stop timeout, and releases its locks."""
+        """Record whether any lock is held at the stop timeout. Call this before the job can react by releasing it."""
         self._is_stopped = True
         holds = [weak() for weak in self._holds.copy()]
         if any(held is not None and held.left for held in holds):

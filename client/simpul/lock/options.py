@@ -37,12 +37,12 @@ PERMIT_ADVICE = (
     "acquire it in the thread or task that does the work."
 )
 STOPPED_BEFORE = 1 / 5
-"""Share of a lease that is left when the work is stopped."""
+"""The fraction of a lease that is left when an unrenewed lock counts as lost, so that the work can stop in time."""
 _decode_granted = msgspec.json.Decoder(Granted).decode
 
 
 class EnclosingHold(lock_calls.Granted, Protocol):
-    """A hold whose block the caller is in."""
+    """The hold of a `with` block that encloses the running code."""
 
     _caller: str
     _is_endless: bool
@@ -115,7 +115,7 @@ class LockOptions(msgspec.Struct, frozen=True):
                 with suppress(SimpulError):
                     yield self.release(owner, read_grant(self.names, reply).tokens)
             except LockReleased:
-                # The lock was granted, but the reply arrived after the end of the lease.
+                # The lock was granted, but its lease ended before a response arrived. Request it again.
                 left_s = max(ends_at - steady_s(), 0.0)
             except (LockHeld, LockQuarantine) as error:
                 if left_s > 0:
@@ -146,7 +146,7 @@ class LockOptions(msgspec.Struct, frozen=True):
         """The request that ends a hold of these locks."""
         if len(self.names) > 1:
             return call(ReleaseAllRequest(resources=list(self.names), owner=owner, tokens=dict(tokens)))
-        # A second release of a re-entrant hold would end that of an outer block, so a retry must be recognized.
+        # A retried release of a re-entrant hold needs a request id, or it would also end an outer block's hold.
         request_id = new_request_id() if self.reentrant else None
         name = self.names[0]
         return call(ReleaseRequest(resource=name, owner=owner, token=tokens[name], request_id=request_id))
@@ -168,8 +168,10 @@ class LockOptions(msgspec.Struct, frozen=True):
         return any(not (self.shared and held.mode == "shared") for held in rivals)
 
     def _release_if_granted(self, owner: str, request_id: str) -> Flow[None]:
-        """Releases what was granted to a caller that was interrupted before the response arrived. Repeating the request
-        returns the token. A release without a token could arrive late, and end a later hold of the same owner.
+        """Releases the lock in case it was granted to a caller that was interrupted before the response arrived.
+
+        The acquire is repeated with the same request id to learn the token. A release without a token could arrive
+        late, and end a later hold of the same owner.
         """
         with suppress(SimpulError):
             reply = yield self._acquire_request(owner, 0.0, request_id).in_lane("locks")

@@ -1,7 +1,8 @@
-"""The owner under which a thread or task takes locks, unless the program names one.
+"""Generates the owner name under which a thread or task takes locks, unless the program names one.
 
-Re-entry and the detection of deadlocks need one name across all holds and waits of a caller. But two copies of a
-process, as from a snapshot, must not share a name. So its random part is drawn whenever the caller begins with none.
+Re-entry and deadlock detection need the same name for all concurrent holds and waits of a caller. But two copies of a
+process, such as those restored from one snapshot, must not share a name. So the name has a random part, which is drawn
+again whenever a caller with no holds or waits requests a lock.
 """
 
 from __future__ import annotations
@@ -22,11 +23,11 @@ class Claim:
     """One use of an owner's name: a wait for a lock, and then its hold."""
 
     ends_at = math.inf
-    """Until when nodes may have the wait or the hold, by `steady_s`."""
+    """The time, by `steady_s`, until which the wait or the hold may exist in the cluster."""
     names: tuple[str, ...] = ()
     """The locks that were granted."""
     hold: ref[Any]
-    """Weak, so that an owner keeps no client alive."""
+    """The granted hold. The reference is weak, so that an Owner keeps no client alive."""
 
     def keep_until(self, time_s: float) -> None:
         self.ends_at = time_s
@@ -35,7 +36,10 @@ class Claim:
         self.ends_at = -math.inf
 
     def on_failed_acquire(self, error: BaseException, ttl_s: float) -> None:
-        """After an unknown outcome the name stays, so that a re-entrant retry joins what may have been granted."""
+        """End the claim, unless the lock may have been granted after all.
+
+        In that case the owner keeps its name for one lease, so that a re-entrant retry can enter that hold.
+        """
         is_interrupted = not isinstance(error, Exception)
         if is_interrupted or (isinstance(error, SimpulError) and error.retry == "same-id"):
             self.keep_until(steady_s() + ttl_s)
@@ -44,7 +48,7 @@ class Claim:
 
 
 class Owner:
-    """Only its caller uses it, but any thread may end a claim."""
+    """The owner name of one thread or task. Only that caller uses this object, but any thread may end a claim."""
 
     def __init__(self, caller: str) -> None:
         self.caller = caller
@@ -54,14 +58,14 @@ class Owner:
         """The claims that have got a hold, by the name of the lock. Some of them may have ended."""
 
     def claim(self) -> Claim:
-        """Keeps `name` unchanged until the claim ends."""
+        """Begin a claim, and draw a new `name` if there is no other. The name stays until the claim ends."""
         claims = self._claims
         now = steady_s()
         while claims and claims[0].ends_at <= now:
             for name in claims.popleft().names:
                 self._drop_ended(name, now)
         if claims:
-            claims.rotate(-1)  # so that a long hold does not keep the ended claims behind it
+            claims.rotate(-1)  # otherwise a long hold at the front would keep ended claims from being removed
         else:
             self.name = f"{self.caller}.{urandom(6).hex()}"
         claim = Claim()
@@ -87,8 +91,9 @@ _of_thread: ContextVar[Owner | None] = ContextVar("simpul_thread_owner", default
 
 
 def owner_of_thread(caller: str) -> Owner:
-    """A thread is another owner in each context of `contextvars`, because frameworks run the requests of many users in
-    one thread.
+    """Return the Owner of the current thread in its current `contextvars` context.
+
+    Each context has its own, because frameworks run the requests of many users in one thread.
     """
     owner = _of_thread.get()
     if owner is None or owner.caller != caller:
@@ -98,7 +103,7 @@ def owner_of_thread(caller: str) -> Owner:
 
 
 def owner_of_task(caller: str) -> Owner:
-    """A task is one owner, also if it shares its context with other tasks."""
+    """Return the Owner of the current task. Each task has its own, even if it shares a context with others."""
     task = current_task()
     owner = _of_tasks.get(task)
     if owner is None or owner.caller != caller:

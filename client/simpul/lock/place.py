@@ -1,4 +1,4 @@
-"""Where in a program a lock is taken."""
+"""Describes where in a program a lock is taken, so that `reentry` can decide which code runs under the hold."""
 
 from __future__ import annotations
 
@@ -9,8 +9,11 @@ import msgspec
 from simpul.lock.owner import Owner
 
 Block = tuple[int, int]
-"""The addresses of a frame and of its code. A reference to the frame would keep an abandoned generator from being
-closed. Another frame may get the address of one that has ended, and the code distinguishes most of these."""
+"""Identifies a stack frame by the ids of the frame and of its code object.
+
+A reference to the frame would keep an abandoned generator from being closed. Python may reuse the id of a finished
+frame, and the id of the code tells most such frames apart.
+"""
 
 
 def block_of(frame: FrameType) -> Block:
@@ -23,10 +26,10 @@ class Place(msgspec.Struct, frozen=True):
     caller: str
     """The name of the thread, greenlet or task."""
     owner: Owner
-    """The caller in its context of `contextvars`. Frameworks make a new context for each request."""
+    """The caller's generated owner name. A thread has one for each `contextvars` context (see owner.py)."""
     task: str
-    """The name of the task, or of the caller outside of any. A blocking client may be used in several tasks."""
+    """The name of the asyncio task, or else of the caller. Several tasks may use a blocking client in one thread."""
     job: FrameType | None
-    """The running job of a ThreadPoolExecutor, which makes no new context."""
+    """The frame of the running ThreadPoolExecutor job, if any. The jobs of one pool thread share their context."""
     generator: Block | None
-    """The generator that takes the lock."""
+    """The frame of the generator that takes the lock, if any."""

@@ -21,7 +21,10 @@ from simpul.transport import tracing
 Method = TypeVar("Method", bound=Callable[..., Any])
 
 _MOMENT_MS_MIN = 10**12
-"""A node refuses earlier moments, which may be seconds by mistake. They are in the past, so they mean now."""
+"""The lowest `deliver_at_ms` that a node accepts, because lower values are probably seconds by mistake.
+
+Such a moment is in the past, so the client leaves it out, and the message is due at once.
+"""
 
 
 class PublishOptions(TypedDict, total=False):
@@ -74,7 +77,7 @@ def takes_publish_options(method: Method) -> Method:
 
 
 def checked(options: JobOptions) -> JobOptions:
-    """Raises TypeError for an unknown name."""
+    """Returns the options unchanged. Raises TypeError if one has an unknown name."""
     for name in options:
         if name not in _NAMES:
             raise TypeError(f"{name} is not a job option{meant_by(name, _NAMES)}. These are: {', '.join(_NAMES)}")
@@ -86,7 +89,7 @@ class Hooks(Protocol):
 
 
 def outgoing(topic: str, data: Any, hooks: Hooks | None = None, /, **options: Unpack[JobOptions]) -> OutgoingMessage:
-    """A message as it is sent. Every way to publish calls this once for each message, in the caller's context."""
+    """Builds the message to send. Every way to publish calls this once for each message, in the caller's context."""
     checked(options)
     ttl, keep, headers = options.get("ttl"), options.get("keep"), options.get("headers")
     delay_ms, at_ms = _due(to_seconds(options.get("delay", 0)), options.get("at"), to_seconds(ttl))
@@ -106,13 +109,14 @@ def outgoing(topic: str, data: Any, hooks: Hooks | None = None, /, **options: Un
         coalesce=True if options.get("coalesce") else None,
         max_delay_ms=None if max_delay is None else to_ms(max_delay),
     )
-    # A value that JSON cannot represent, such as an undecodable file name, must not fail a request that others share.
+    # This trial encoding raises in the caller for a value that JSON cannot represent, such as an undecodable file name.
+    # Later, that value would fail a request that other callers share.
     to_json((message.id, message.key, message.priority, message.headers))
     return message
 
 
 def _due(delay: float, at: datetime | float | None, ttl: float | None) -> tuple[int | None, int | None]:
-    """The delay and the moment of delivery in milliseconds. Raises ValueError if the message would expire before."""
+    """Returns `delay_ms` and `deliver_at_ms`. Raises ValueError if the message would expire before it is due."""
     if at is not None and delay:
         raise TypeError("Give `delay` or `at`, not both")
     at_ms = None if at is None else math.ceil(moment("at", at).timestamp() * 1000)

@@ -48,13 +48,16 @@ class FamilyJob(NamedTuple):
 
 
 class FinishedDuplicate(Published):
-    """The existing message has ended, and is kept. Programs unpack a Published, so it cannot gain a field."""
+    """The result for a duplicate of a message that has finished and is still kept.
+
+    This is a subclass rather than a field, because programs unpack a Published as a tuple of three.
+    """
 
     def __repr__(self) -> str:
         return repr(Published(*self))
 
     def __reduce__(self) -> tuple[type[Published], tuple[object, ...]]:
-        return Published, tuple(self)  # older clients lack this class
+        return Published, tuple(self)  # pickled as the base class, because older clients lack this one
 
 
 class Publishing(Protocol):
@@ -95,7 +98,7 @@ class Batcher(Generic[Waiting]):
         if self._resend:
             return self._resend.popleft()
         if not self._waiting:
-            self._batch_max = PUBLISH_BATCH_MAX  # until the next messages come, the topic may have changed
+            self._batch_max = PUBLISH_BATCH_MAX  # a lowered limit is forgotten, because the topic may change
         batch: list[Waiting] = []
         later: list[Waiting] = []
         ids = set[str]()
@@ -115,7 +118,7 @@ class Batcher(Generic[Waiting]):
         return batch
 
     def call(self, batch: list[Waiting], *, is_in_step: bool | None = None, job: FamilyJob | None = None) -> Call:
-        """The request for a batch. A sender that does not run in the context of the callers passes `is_in_step`."""
+        """Builds the request for a batch. A sender outside the callers' context must pass their `is_in_step`."""
         fields: dict[str, Any]
         if len(batch) == 1:  # nodes have a faster path for this form
             fields = msgspec.structs.asdict(batch[0].message)
@@ -151,8 +154,9 @@ class Batcher(Generic[Waiting]):
             )
 
     def refused(self, batch: list[Waiting], error: SimpulError) -> None:
-        """Handles the refusal of a batch: none of its messages was published. If only one message is the cause, the
-        others are sent without it.
+        """Handles the failure of a batch's request, by reporting the error or by sending parts of the batch again.
+
+        If the error names one message, the others are sent without it. A batch that is too large is split.
         """
         _name_field_as_in_batch(error)
         found = _MESSAGE_INDEX.match(str(error.fields.get("field", "")))
@@ -167,8 +171,8 @@ class Batcher(Generic[Waiting]):
             parts = [batch[start : start + self._batch_max] for start in range(0, len(batch), self._batch_max)]
             self._resend_first(parts)
         elif error.code == "topic_full" or _is_body_too_large(error):
-            # There may be room for some messages: the first half is tried. After a message that found no room, no later
-            # one is tried.
+            # Some of the messages may fit, so the batch is sent again in halves. Once a single message is refused with
+            # `topic_full`, the remaining parts fail too (see below), which keeps the messages in order.
             middle = len(batch) // 2
             self._resend_first([batch[:middle], batch[middle:]])
             return
@@ -193,7 +197,10 @@ def _is_body_too_large(error: SimpulError) -> bool:
 
 
 def _name_field_as_in_batch(error: SimpulError) -> None:
-    """Programs see `messages[0].priority`, and not `priority`, although a lone message is sent without a list."""
+    """Renames an error's field from `priority` to `messages[0].priority`, for example.
+
+    Programs then see the same form of name whether their message was sent alone or in a batch.
+    """
     field = str(error.fields.get("field", ""))
     if re.split(r"[.\[]", field)[0] in OutgoingMessage.__struct_fields__:
         error.fields["field"] = vars(error)["field"] = f"messages[0].{field}"
@@ -203,10 +210,10 @@ Publisher = TypeVar("Publisher")
 
 
 def publisher_of(topic: str, publishers: dict[str, Publisher], make: Callable[[], Publisher]) -> Publisher:
-    """The publisher of a topic, from `publishers` or newly made.
+    """Returns the topic's publisher from `publishers`, and creates it if necessary.
 
-    A program may publish to ever new topics, such as one for each reply. So the table is cleared when it is full. Those
-    that are still sending finish on their own.
+    A program may use an unlimited number of topics, such as a reply topic for each request. So the table is cleared
+    when it is full. Publishers that are still sending finish on their own.
     """
     if topic not in publishers and len(publishers) >= _PUBLISHERS_MAX:
         publishers.clear()
@@ -228,7 +235,7 @@ class _Collected:
 
 
 def in_requests(messages: Iterable[OutgoingMessage]) -> Iterator[list[OutgoingMessage]]:
-    """The messages in parts that fit into a request."""
+    """Splits messages into lists that each fit into one request."""
     batcher: Batcher[_Collected] = Batcher("")
     for message in messages:
         batcher.add(_Collected(message))
@@ -237,13 +244,16 @@ def in_requests(messages: Iterable[OutgoingMessage]) -> Iterator[list[OutgoingMe
 
 
 def _send(batcher: Batcher[_Collected], batch: list[_Collected], job: FamilyJob | None) -> Flow[Reply]:
-    """If the topic is full, an ancestor that waits for `job` may lend its place."""
+    """Sends a batch. If the topic is full, it is sent again with `job` named as its publisher.
+
+    An ancestor of that job may be waiting for it in the full topic, and can then lend its share of `max_length`.
+    """
     try:
         return (yield batcher.call(batch))
     except TopicFull as error:
         if job is None or error.is_repeat:
             raise
-        with suppress(FieldUnknown, ScopeMissing):  # an older node, or the API key of another client
+        with suppress(FieldUnknown, ScopeMissing):  # an older node, or an API key without access to that job
             return (yield batcher.call(batch, job=job))
         raise
 

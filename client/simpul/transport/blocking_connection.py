@@ -43,7 +43,7 @@ class Connection:
         self.sock: socket.socket = opener.sock
         self._timeout_s = timeout_s
         self.has_ended = _readability_check(self.sock)
-        """Returns whether the node has closed this idle connection: otherwise there is nothing to read from it."""
+        """A function that checks whether the node has closed this idle connection, which makes it readable."""
 
     def _connect(self, target: tuple[str, int], timeout_s: float, _source: object) -> socket.socket:
         *others, last = self._addresses.in_order(socket.getaddrinfo(*target, 0, socket.SOCK_STREAM))

@@ -12,9 +12,9 @@ from simpul.transport.retry_policy import Exchange
 from simpul.transport.verdict import is_denial, refusal_of
 
 _CONTENT_ERRORS = frozenset({"body_not_json", "body_too_large", "field_invalid", "scope_missing"})
-"""Every node refuses such a request at every attempt."""
+"""Errors about the request's content. Every attempt gets them, so no earlier attempt can have stored the puts."""
 _EARLIER_RELEASE_ERRORS = frozenset({"field_missing", "field_unknown"})
-"""The response of a node that does not know combined puts."""
+"""The errors with which a node of a release without combined puts refuses them."""
 
 
 class NothingStored(Exception):
@@ -27,7 +27,7 @@ class NothingStored(Exception):
 
 
 def _code_if_refused(status: int, body: bytes) -> str | None:
-    """None unless the response shows that this attempt has changed nothing. A gateway's refusal has an empty code."""
+    """Returns the error code if this attempt certainly changed nothing, or else None. A gateway's denial gives ""."""
     refusal = refusal_of(status, body) if status >= 400 else None
     if refusal is not None and "retry" in refusal.fields:  # a gateway's timeout may have a `code`, too
         return None if refusal.retry == "same-id" else refusal.code
@@ -36,7 +36,7 @@ def _code_if_refused(status: int, body: bytes) -> str | None:
 
 class CombinedExchange(Exchange):
     def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
-        """Also raises NothingStored."""
+        """Like `Exchange.on_response`, but raises NothingStored if the puts can safely be sent separately."""
         code = _code_if_refused(status, body)
         if code is not None and (not self._may_have_executed or code in _CONTENT_ERRORS):
             raise NothingStored(self._timeout_s - self._left_s)

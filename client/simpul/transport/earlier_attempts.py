@@ -1,6 +1,7 @@
-"""Makes an error describe the whole call. `earlier-attempts.ts` has the same rules for attempts.
+"""Corrects an error that claims that nothing was changed, if an earlier part of the same call may have taken effect.
 
-A node's refusal describes one attempt. An earlier attempt whose response was lost may still have been executed.
+A node's refusal describes only one attempt. An earlier attempt whose response was lost may still have been executed.
+`earlier-attempts.ts` has the same rules for attempts.
 """
 
 from __future__ import annotations
@@ -30,8 +31,11 @@ def allow_for_earlier_attempt(call: Call, error: SimpulError) -> None:
 
 
 def allow_for_published_part(error: SimpulError, published: int, total: int, *, has_ids: bool) -> None:
-    """Corrects the error of a call whose earlier requests have published messages. Without ids, a caller that
-    repeats the call would publish those twice. A script's verdict keeps its `retry`, because programs rely on it."""
+    """Corrects the error of a call whose earlier requests have already published some of its messages.
+
+    Repeating the call would publish messages without ids twice, so `retry` changes from "later" to "same-id". A
+    script's refusal, such as `topic_full`, keeps its `retry`, because programs rely on that value.
+    """
     if not published:
         return
     if error.retry == "later" and not has_ids and not _is_script_verdict(error):
@@ -48,7 +52,10 @@ def _state_effect(error: SimpulError, effect: str) -> None:
 
 
 def _leaves_outcome_open(error: SimpulError) -> bool:
-    """A script looks up the request id before it refuses, so its verdict covers all attempts."""
+    """Whether an earlier attempt may have succeeded despite this refusal.
+
+    A script's refusal rules that out, because the script looks up the request id first.
+    """
     if error.retry == "later":
         return not _is_script_verdict(error)
     return error.retry == "no" and error.status == 503

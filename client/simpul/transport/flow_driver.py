@@ -1,4 +1,4 @@
-"""Runs a flow, in blocking and in async code."""
+"""Runs a `Flow`, a generator that yields requests and receives their responses, in blocking or async code."""
 
 from __future__ import annotations
 
@@ -32,8 +32,10 @@ class Sleep(NamedTuple):
 
 
 def run_flow(client: Caller, flow: Flow[Result]) -> Result:
-    """Sends the requests of a flow, and returns its result. After an interruption the flow may send some more, to
-    release what was granted to it.
+    """Sends the requests of a flow, and returns its result.
+
+    An interruption such as Ctrl-C is raised inside the flow. The flow may then send further requests, with a short
+    timeout, to release what it was granted.
     """
     timeout_s = None
     try:

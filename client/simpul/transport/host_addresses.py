@@ -7,13 +7,16 @@ from time import monotonic
 from typing import Any
 
 FAILED_STATUSES = (502, 503, 504)
-"""The responses of a node or a proxy after which another address may do better."""
+"""The statuses, from a node or a proxy, after which another address of the host is preferred."""
 _AVOIDED_S = 60.0
 """How many seconds an address comes last after it has failed."""
 
 
 class HostAddresses:
-    """A node that hangs or cannot serve still accepts connections, so connecting alone would not skip it."""
+    """Remembers which addresses of a host have failed recently, so that new connections try them last.
+
+    A node that hangs or cannot serve still accepts connections, so a successful connect says nothing about it.
+    """
 
     def __init__(self) -> None:
         self._avoided_until: dict[str, float] = {}

@@ -1,7 +1,8 @@
-"""Detects a wait for a lock that a load balancer has passed to a silent node.
+"""Detects that a load balancer has passed a wait for a lock to a node that does not respond.
 
-A liveness probe cannot, because it may reach another node. So the client reads the lock's state. A request that is not
-listed there has no queue position to lose, and is repeated with its id. Any other response aborts nothing.
+To the client, that looks like an ordinary long wait. A liveness probe cannot tell the difference, because it may reach
+another node. So the client reads the lock's state. If its owner is neither a holder nor a waiter, the request has no
+queue position to lose, and is sent again with the same id. After any other result, it keeps waiting.
 """
 
 from __future__ import annotations
@@ -40,7 +41,7 @@ class _LockState(msgspec.Struct):
 
 
 class WaitCheck:
-    """The checks for one attempt. It is lost if `is_absent` holds for the responses to all `reads`."""
+    """Checks one attempt of a request, which is lost if `is_absent` is true for the responses to all `reads`."""
 
     def __init__(self, call: Call) -> None:
         request = msgspec.json.decode(call.body, type=_Request)
@@ -50,7 +51,7 @@ class WaitCheck:
         self._is_useless = False
 
     def pauses_s(self) -> Iterator[float]:
-        """The pause after each check. They end if the key may not read locks, or a node lists only some owners."""
+        """Yields the pause after each check. It stops if the API key may not read locks, or the lists are truncated."""
         pause_s = FIRST_CHECK_S
         while not self._is_useless:
             yield (pause_s := min(pause_s * 2, _PAUSE_S_MAX))
@@ -61,7 +62,7 @@ class WaitCheck:
             state = msgspec.json.decode(body, type=_LockState)
         except (msgspec.DecodeError, UnicodeDecodeError):
             return False
-        if self._is_upgrade:  # its owner is a holder in any case
+        if self._is_upgrade:  # the owner of an upgrade already holds the lock, so only the waiters count
             state.holders, state.holder_count = [], 0
         owners = [entry.owner for entry in (*state.holders, *state.waiters)]
         self._is_useless = len(owners) < state.holder_count + state.waiter_count

@@ -23,8 +23,7 @@ SILENT_S = 15.0
 down, and each attempt would waste seconds in which the others may have recovered."""
 
 FIRST_REFRESH_S = 5.0
-"""How many seconds after its start a client asks for the list of nodes. Most programs that end sooner do not need
-it."""
+"""How many seconds after its start a client first asks for the list of nodes, which short programs rarely need."""
 REFRESH_EVERY_S = 30.0
 REFRESH_TIMEOUT_S = 2.0
 
@@ -34,7 +33,7 @@ _OUTAGES_MAX = 100
 _PORT = 8001
 _REDIS_SCHEME = re.compile(r"((redis|valkey)[\w+-]*|sentinel|unix)://", re.IGNORECASE)
 NODE_FILE = Path(".simpul", "node-url")
-"""`simpul up` writes this file and removes it when it ends."""
+"""The file in which `simpul up` records its cluster's address while it runs."""
 _log = logging.getLogger("simpul")
 
 _AS_GIVEN = "Check that the nodes are running, and that these are their addresses."
@@ -58,25 +57,29 @@ class _Page(msgspec.Struct):
 
 
 class Nodes:
-    """Chooses nodes for requests. Requests stay with one node while it responds: connections can be reused, and the
-    node's near cache has the keys.
+    """Chooses the node for each request.
+
+    Requests stay with one node while it responds, to reuse its connections and the values in its near cache.
     """
 
-    # These defaults also serve the pickles of earlier releases.
+    # These are class attributes so that objects that an earlier release has pickled have them, too.
     _last_contact: float | None = None
     _has_failed = False
     """Whether a request has failed since the last contact."""
     _outages: tuple[tuple[float, float], ...] = ()
-    """The length and the end of each outage that no later one has outlasted: the oldest and longest first."""
+    """The length and end time of past outages, for `longest_outage_s`.
+
+    An outage is dropped once a later one has lasted as long. So the oldest entry is also the longest.
+    """
 
     def __init__(self, urls: Sequence[str], advice: str = _AS_GIVEN, logins: Mapping[str, str] | None = None) -> None:
         self.urls = tuple(urls)
-        """The current nodes; at first those that were named. No address has a password, so all may be shown."""
+        """The addresses of the current nodes, initially the configured ones. They contain no passwords."""
         self.logins = logins or {}
         """The Authorization header for each address that was named with a user and a password."""
         self._named = self.urls
         self.advice = advice
-        """What to do if none of them responds."""
+        """The advice for the error message if no node responds."""
         self._avoided_until: dict[str, float] = {}
         self._silent_until: dict[str, float] = {}
         # Each client starts with a random node, so that the nodes share the load.
@@ -88,7 +91,7 @@ class Nodes:
         self.has_responded = False
         """Whether a node has ever responded, which shows that the addresses are right."""
         self.outage_s = 0.0
-        """The longest timeout that a call has exhausted since the last successful call."""
+        """The longest timeout that a call has exhausted since the last success. It activates `fail_fast`."""
         self.last_fault: tuple[str, float] | None = None
         """The last server error that a node has reported since the last successful call, and its time."""
 
@@ -120,19 +123,21 @@ class Nodes:
         return True
 
     def follow(self, source: str, page: bytes) -> None:
-        """Adopts the list of nodes that the node `source` has returned for GET /nodes. The list is ignored if clients
-        reach the nodes at other addresses than the nodes know, for example behind a load balancer. It is
-        also ignored if a password was given, which is only for the addresses that were named."""
+        """Adopts the list of nodes that the node `source` has returned for GET /nodes.
+
+        The list is ignored if it lacks `source`, because clients then reach the nodes at other addresses, as behind a
+        load balancer. It is also ignored if a password was given, which is valid only for the configured addresses.
+        """
         try:
             listed = _decode(page).nodes
         except msgspec.DecodeError:
-            return  # an earlier release
+            return  # the response is no list of nodes, as from an earlier release
         serving = tuple(node.url for node in listed if node.is_heard is not False)
         if source not in serving or self.logins:
             return
         new = [url for url in serving if url not in self.urls]
         if random.random() < len(new) / len(serving):
-            self._current = random.choice(new)  # enough clients move to balance the load
+            self._current = random.choice(new)  # the probability gives the new nodes their share of the clients
         self.urls = serving
 
     def failed(self, url: str) -> None:
@@ -147,8 +152,10 @@ class Nodes:
         self._silent_until = {}
 
     def all_failed(self, detail: str, since_s: float) -> None:
-        """Notes that no node has responded to a request that began at `since_s`. This is logged once, and once when a
-        node responds again, however many requests are waiting."""
+        """Records that no node has responded to a request that began at `since_s`.
+
+        The configured addresses become candidates again. The outage is logged once, however many requests are waiting.
+        """
         if self._unreachable_since is None:
             self._unreachable_since = since_s
         self.urls = tuple(dict.fromkeys((*self.urls, *self._named)))
@@ -167,7 +174,7 @@ class Nodes:
         self._has_failed = True
 
     def on_contact(self) -> None:
-        """Notes the response of a working node. If requests have failed, an outage has lasted since the one before."""
+        """Records a response from a working node. After failures, the time since the last one counts as an outage."""
         now, last_contact = steady_s(), self._last_contact
         self._last_contact = now
         if self._has_failed:
@@ -207,8 +214,13 @@ _decode = msgspec.json.Decoder(_Page).decode
 
 
 def nodes_at(urls: str | Sequence[str] | None) -> Nodes:
-    """The nodes at these addresses, else those in the environment variable SIMPUL_URL, else the cluster that runs in
-    this folder or in one above it, else port 8001."""
+    """Finds the nodes, from the first of these sources that exists:
+
+    1. `urls`
+    2. the environment variable SIMPUL_URL
+    3. a cluster that `simpul up` runs in this folder or a parent folder
+    4. localhost:8001
+    """
     if urls is not None:
         return _nodes(urls, "urls", _AS_GIVEN)
     if text := os.environ.get("SIMPUL_URL"):
@@ -226,8 +238,10 @@ def _nodes(urls: str | Sequence[str], given_as: str, advice: str) -> Nodes:
 
 
 def _is_ours(file: Path) -> bool:
-    """Whether the user of this program wrote the file. Others may write into a folder above, as into /tmp, and would
-    get this program's key."""
+    """Whether the file belongs to the user who runs this program.
+
+    Another user could put such a file into a parent folder such as /tmp, and would then receive this program's API key.
+    """
     return not hasattr(os, "getuid") or file.stat().st_uid == os.getuid()
 
 
@@ -266,7 +280,10 @@ def _parse(urls: str | Sequence[str], given_as: str) -> dict[str, str | None]:
 
 
 def _address(typed: str) -> tuple[str, str | None]:
-    """Without a scheme it is http, and then the port may be left out, too. Raises ValueError."""
+    """Returns the normalized address, and the Authorization header for its login, if any. Raises ValueError.
+
+    An address without a scheme gets http, and the default port if it has none.
+    """
     has_scheme = "://" in typed
     if has_scheme and not typed.lower().startswith(("http://", "https://")):
         raise ValueError("does not begin with http:// or https://")

@@ -10,11 +10,11 @@ from simpul.common.warn_once import warn_once
 from simpul.transport.call import Call
 
 TIMEOUT_S_MIN = 8.0
-"""An earlier 504 rather means that the proxy could not connect to a node."""
+"""The shortest wait after which a 504 counts as a read timeout. An earlier one suggests a failed connection."""
 
 
 def warn_if_wait_was_cut(call: Call, status: int, address: str, elapsed_s: float) -> None:
-    """Takes a response that is not a node's, and how long its attempt has lasted."""
+    """Warns once if a proxy's response, which came after `elapsed_s`, shows that it has timed out a long poll."""
     if status == 504 and min(elapsed_s, call.waits_s) >= TIMEOUT_S_MIN:
         warn_once(
             None,

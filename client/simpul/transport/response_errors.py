@@ -14,8 +14,11 @@ _SIGNED_BY_UNKNOWN = (18, 19, 20, 21)
 
 
 class ConnectionFailed(Exception):
-    """No response arrived. `was_reused`: the connection had been idle before, so the node may simply have closed it.
-    `was_sent`: the node may have received the request."""
+    """An attempt got no response.
+
+    `was_reused` says that the connection had been idle, so the node may simply have closed it. `was_sent` says that the
+    node may have received the request.
+    """
 
     def __init__(self, reason: Exception, *, was_reused: bool, was_sent: bool) -> None:
         super().__init__(reason)
@@ -44,7 +47,7 @@ def why_failed(cause: object, node: str) -> str:
 def _why_no_tls(cause: ssl.SSLError) -> str:
     if not isinstance(cause, ssl.SSLCertVerificationError):
         return "it does not speak TLS, so its address may begin with http://"
-    # OpenSSL does not say that it cannot read this file.
+    # OpenSSL silently ignores an SSL_CERT_FILE that it cannot read.
     cert_file, advice = os.environ.get("SSL_CERT_FILE", ""), ""
     if cert_file and not os.access(cert_file, os.R_OK):
         advice = f", and SSL_CERT_FILE={cert_file} cannot be read"

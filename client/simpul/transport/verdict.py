@@ -1,7 +1,7 @@
-"""Decides whether a response is from a node, and what one from a proxy means.
+"""Decides whether a response comes from a node or from a proxy in between, and what a proxy's response means.
 
-A node has accepted a request, a node has refused it, or its outcome is unknown. A proxy's response is the third case,
-so callers see it as NoAnswer. `refusals.ts` has the same rules.
+Only a node can accept or refuse a request. A proxy's response leaves the outcome unknown, so callers usually see it as
+NoAnswer. `refusals.ts` has the same rules.
 """
 
 from __future__ import annotations
@@ -19,17 +19,23 @@ from simpul.transport.paths import OPERATOR_PATHS, OPERATOR_PREFIX, PLAIN_OK, SE
 
 _UPKEEP_PATTERNS = dict.fromkeys(UPKEEP, SETTLED + b"|" + PLAIN_OK)
 _SIGNS_OF_SUCCESS = {path: re.compile(pattern) for path, pattern in (_UPKEEP_PATTERNS | SUCCESS_PATTERNS).items()}
-"""What the client needs from these responses. A gateway's maintenance notice may be JSON with status 200."""
+"""For each path, a pattern that a node's successful response contains.
+
+The status is not enough, because a gateway's maintenance notice may be JSON with status 200.
+"""
 _NOTICE_FIELD = re.compile("code|detail|errors?|maintenance|message|msg|ok|status|statusCode|success")
-"""On other paths, a notice has only these fields. A node sends some of them among others, in any order."""
+"""The fields of a gateway's notice. On paths without a pattern, a body with only these fields is taken for one.
+
+All fields must be checked, because a node also sends some of these, among others and in any order.
+"""
 _MAY_BE_NOTICE = re.compile(rb'\{\s*"(%b)"' % _NOTICE_FIELD.pattern.encode())
 _CONFLICTS = (409, 412, 422)
-"""Statuses that only the application behind a proxy sends."""
+"""The statuses that proxies do not generate, so that they must come from a node."""
 _TRANSIENT = (404, 408, 429)
-"""A proxy's 4xx that may end by itself. Traefik responds with 404 while it has no route."""
+"""The 4xx statuses of a proxy that may be transient. Traefik, for example, responds with 404 while it has no route."""
 _CLOSED = (401, 403, 404, 405)
 _SMALL_BYTES = 1024
-"""No proxy's size limit is below this."""
+"""A body size that every proxy accepts. A 413 for a body this small is not taken for a size limit."""
 
 
 def is_success(call: Call, status: int, body: bytes) -> bool:
@@ -44,7 +50,7 @@ def is_success(call: Call, status: int, body: bytes) -> bool:
 
 
 def refusal_of(status: int, body: bytes) -> SimpulError | None:
-    """The error in a problem document, or None if this is none."""
+    """Returns the error in a problem document (RFC 9457), or None if the body is no such document."""
     fields = _fields_of(body)
     if not isinstance(code := fields.get("code"), str) or not code or not isinstance(fields.get("action", ""), str):
         return None
@@ -54,7 +60,11 @@ def refusal_of(status: int, body: bytes) -> SimpulError | None:
 
 
 def is_from_node(call: Call, refusal: SimpulError) -> bool:
-    """Nodes of all releases send `retry`, but a mock of one may not. Gateways send a `code` too, with a `message`."""
+    """Whether an error document comes from a node, rather than from a gateway whose errors also have a `code`.
+
+    Nodes of all releases send `retry`, but a mock in a user's test may not. So a document without it is also accepted,
+    unless it has a `message`, as those of gateways do, or the request concerns a lease.
+    """
     if refusal.fields.get("retry") in ("no", "later", "same-id") or refusal.status in _CONFLICTS:
         return True
     return not _concerns_lease(call) and "message" not in refusal.fields
@@ -84,8 +94,10 @@ def is_denial(status: int) -> bool:
 def foreign_error(
     call: Call, status: int, body: bytes, address: str, *, has_reached_node: bool, previous_status: int = 0
 ) -> SimpulError:
-    """The error for a response that is not a node's. It is final only if it shows a mistake in the configuration: a
-    size limit, a closed path, an address at which this client has never reached a node, or a repeated denial.
+    """Builds the error for a response that does not come from a node.
+
+    The request is retried unless the response shows a configuration mistake: a size limit, a blocked path, an address
+    at which this client has never reached a node, or the same denial twice in a row.
     """
     is_denied = status == previous_status and status not in _TRANSIENT and not _concerns_lease(call)
     excerpt = " ".join(body[:200].decode(errors="replace").split())

@@ -60,7 +60,7 @@ class Endpoint:
         self._base_path = parts.path
         self._common = _lines({"Host": authority, "Accept-Encoding": "identity", **headers})
         self._post_heads: dict[str, bytes] = {}
-        """The heads of operations by their paths, without the lines that differ between requests."""
+        """The cached request line and constant headers of a POST, by path."""
 
     def encode(self, call: Call, headers: Mapping[str, str]) -> bytes:
         body = call.body
@@ -69,7 +69,7 @@ class Endpoint:
             return b"%b%b\r\n" % (self._head_of(call), lines)
         head = self._post_heads.get(call.path)
         if head is None:
-            if len(self._post_heads) >= _POST_HEADS_MAX:  # redirects may name ever new paths
+            if len(self._post_heads) >= _POST_HEADS_MAX:  # redirects can lead to any number of paths
                 self._post_heads.clear()
             head = self._post_heads[call.path] = self._head_of(call)
         return b"%bContent-Length: %d\r\n%b\r\n%b" % (head, len(body), lines, body)
@@ -88,9 +88,9 @@ def _lines(headers: Mapping[str, str]) -> bytes:
 
 @lru_cache(256)
 def _usual_head(head: bytes) -> tuple[int, int] | None:
-    """The status and the content length; None if the head needs the general parser.
+    """Returns the status and content length from a response's head, or None if it needs the general parser.
 
-    Results are cached, because heads differ only in that length and the date.
+    The head is the status line and the headers. Results are cached, because heads differ only in length and date.
     """
     match = _USUAL_HEAD.fullmatch(head)
     return None if match is None else (int(match[1]), int(match[2]))
@@ -114,7 +114,7 @@ class ResponseParser:
             raise ConnectionResetError
         if self._missing_bytes:
             return self._add_to_body(data)
-        # If the end of the head is not found, the slice has three bytes, which are no usual head.
+        # If the head is incomplete, `find` returns -1. The three-byte slice then fails to match, and h11 takes over.
         body_at = data.find(b"\r\n\r\n", 0, _USUAL_HEAD_BYTES_MAX) + 4
         head = _usual_head(data[:body_at])
         if head is None:
