@@ -9,12 +9,16 @@ _BLOCK = re.compile(r"(?:\|[^\n]*\n)+|```.*?\n```\n", re.DOTALL)
 
 
 def with_parts(page: str, parts: Mapping[str, str], block: re.Pattern[str] = _BLOCK) -> str:
-    """The page with its parts made anew.
+    """The page with its parts made anew."""
+    return replace_parts((ROOT / page).read_text(encoding="utf-8"), page, parts, block)
+
+
+def replace_parts(text: str, page: str, parts: Mapping[str, str], block: re.Pattern[str]) -> str:
+    """The text of a page with its parts made anew.
 
     A part that matches `block`, by default a table or a code block, replaces the one below its comment. Any other text
     replaces everything below it.
     """
-    text = (ROOT / page).read_text(encoding="utf-8")
     for name, part in parts.items():
         above, comment, below = text.partition(f"<!-- {name} -->\n\n")
         assert comment, f"{page} has no comment <!-- {name} -->"  # noqa: S101 - a mistake of ours

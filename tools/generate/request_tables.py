@@ -13,9 +13,9 @@ from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
 from simpul_server.http.api_document import descriptions
 from simpul_server.http.api_document.openapi_schemas import PAYLOAD_BYTES_MAX
 from tools.generate import ROOT
-from tools.generate.page_parts import table, with_parts
+from tools.generate.endpoints import PAGE, endpoint_table, with_sections
+from tools.generate.page_parts import replace_parts, table
 
-_PAGE = "docs/reference/api.md"
 _EXPLAINED_IN = {
     "request_id": "../guide/http.md#retry-safely",
     "subscription": "queue.md#subscriptions",
@@ -37,16 +37,20 @@ Rows = dict[str, tuple[str, ...]]
 
 
 def api_page() -> str:
+    text = with_sections((ROOT / PAGE).read_text(encoding="utf-8"))
     requests = [item.request for item in READS] + [kind for operation in OPERATIONS for kind in operation.requests]
     kinds = descriptions.structs_in(requests)
     _, schemas = msgspec.json.schema_components(requests)
     settings = ((f"`{name}`", f"{item.least}-{item.most}", item.default) for name, item in CLUSTER_SETTINGS.items())
     bounds = ((f"`{name}`", f"{value:.16g}") for name, value in vars(limits).items() if name.isupper())
     parts = {
+        "endpoints": endpoint_table(text),
         "cluster settings": table(("setting", "range", "default"), settings),
         "limits": table(("limit", "value"), bounds),
     }
-    shown = re.findall(r"<!-- fields of (\w+) -->", (ROOT / _PAGE).read_text(encoding="utf-8"))
+    shown = re.findall(r"<!-- fields of (\w+) -->", text)
+    if unknown := sorted(set(shown) - kinds.keys()):
+        raise SystemExit(f"No request has the types {unknown}. Correct their comments `fields of` in {PAGE}.")
     tables = {name: _rows(kinds[name], schemas[name]) for name in shown}
     for field in tables["OutgoingMessage"]:  # the page links to that table
         del tables["PublishMessage"][field]
@@ -54,7 +58,7 @@ def api_page() -> str:
     parts["common fields"] = table(_COLUMNS, common.values())
     for name, rows in tables.items():
         parts[f"fields of {name}"] = _fields(rows, common)
-    return with_parts(_PAGE, parts, _PART)
+    return replace_parts(text, PAGE, parts, _PART)
 
 
 def _fields(rows: Rows, common: Rows) -> str:
@@ -76,7 +80,14 @@ def _row(kind: descriptions.Struct, name: str, about: dict[str, Any], required: 
     default = "required" if name in required else _in_json(about.get("default"))
     about = next((item for item in about.get("anyOf", ()) if item.get("type") != "null"), about)
     meaning = descriptions.of_field(kind, name, about.get("description", "")).replace("|", "\\|")
-    return shown, *_type_and_range(name, about), default, meaning
+    try:
+        type_name, bounds = _type_and_range(name, about)
+    except KeyError as error:
+        raise SystemExit(
+            f"{kind.__name__}.{name} has no bounds. Give it a bounded type, such as one from the `fields.py` of its "
+            "package. List a JSON field in PAYLOAD_BYTES_MAX of http/api_document/openapi_schemas.py."
+        ) from error
+    return shown, type_name, bounds, default, meaning
 
 
 def _in_json(default: Any) -> str:

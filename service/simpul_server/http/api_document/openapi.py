@@ -201,7 +201,7 @@ class ApiDocument:
 
 @read(DOCUMENT_PATH, name="getApiDocument", needs=FOR_EVERYBODY, example={"openapi": "3.1.0"}, asks_redis=False)
 async def openapi(made: ApiDocument, config: Config) -> msgspec.Raw:
-    """This document."""
+    """Describe this API as an OpenAPI 3.1 document."""
     server = {"url": server_url(config), "description": "The node that served this document."}
     return msgspec.Raw(msgspec.json.encode({**await made.get(), "servers": [server]}))
 
