@@ -1,9 +1,17 @@
-"""A sample call of every script, and the data that those calls need. Add each new script to one of the tables."""
+"""A sample call of every script, and the data that those calls need.
 
+A script that is in no table gets its call from the example of its operation.
+"""
+
+import json
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
+from simpul_server.store.lua_build.bundle import shipped
+from tests.harness.operation_examples import DATA_OPERATIONS, NAME_FIELDS, example_of
 from tests.lua import groups
+from tests.lua.memory_rules import scripts_of
 from tests.lua.queue.admin.import_calls import imported
 from tests.lua.queue.jobs.job_calls import batch, heartbeat
 from tests.lua.queue.publishing import fan_out as fan
@@ -26,6 +34,7 @@ from tests.lua.runner import (
 Once = Callable[[Runner, str], Reply]
 """A call that would change something in the prepared partition, with a request id."""
 CHILDREN: dict[str, Any] = {"stem": "c", "topic_name": "topic", "parent": "p", "published": 0, "count": 1, "offset": 0}
+REMEDY = "Add a call that succeeds to a table in tests/lua/every_script.py, and its data to `prepare` there"
 OLD_TOKEN = ((GENERATION - 1) << COUNTER_BITS) + 1
 SECOND_TOKEN = (GENERATION << COUNTER_BITS) + 2
 
@@ -71,8 +80,6 @@ MUTATIONS: dict[str, Once] = {
     ),
     "cache.put_many": lambda run, rid: run._put_many({"k": (b"new", 0, ""), "k2": (b"2", 9_000, "")}, rid),
     "cache.put_combined": lambda run, rid: run.put_combined(("k", b"new", 0), ("k2", b"2", 9_000), request_id=rid),
-    "cache.touch": lambda run, rid: run.call("cache.touch", "k", ttl_ms=90_000, name="k", request_id=rid),
-    "cache.expire": lambda run, rid: run.call("cache.expire", "k", ttl_ms=90_000, name="k", request_id=rid),
     "cache.increment": lambda run, rid: run.call(
         "cache.increment", "counted", by=1, ttl_ms=0, name="counted", request_id=rid
     ),
@@ -94,7 +101,6 @@ MUTATIONS: dict[str, Once] = {
     "cache.correct_rate_limit": lambda run, rid: run.call(
         "cache.correct_rate_limit", "limited", per_ms=60_000, admitted_ms=0, change=1, request_id=rid
     ),
-    "cache.reset_rate_limit": lambda run, rid: run.call("cache.reset_rate_limit", "limited", request_id=rid),
     "cache.invalidate": lambda run, rid: run.invalidate("k", "none", request_id=rid),
     "atomic.apply": lambda run, rid: groups.apply(
         run, groups.publish("new"), groups.ack(receipt_of(run, "m1")), groups.put("k"), request_id=rid
@@ -116,7 +122,6 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.search": lambda run: run.call("queue.search", "topic", cursor=0),
     "queue.finish_times": lambda run: run.call("queue.finish_times", "topic", offset=0, limit=10),
     "queue.dead_groups": lambda run: run.call("queue.dead_groups", "topic", offset=0),
-    "queue.find": lambda run: run.call("queue.find", "topic", id="m1"),
     "queue.schedules": lambda run: run.call("queue.schedules", "topic", topic="topic", after="", limit=10),
     "queue.find_schedules": lambda run: run.call("queue.find_schedules", "", items=[{"member": "t\0s"}]),
     "queue.next_schedules": lambda run: run.call("queue.next_schedules", "", limit=10),
@@ -126,7 +131,6 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.task_counts": lambda run: run.call("queue.task_counts", "topic", minutes=60),
     "queue.failing_queues": lambda run: run.call("queue.failing_queues", "", within_ms=1_000),
     "queue.running": lambda run: run.call("queue.running", "topic"),
-    "queue.left": lambda run: run.call("queue.left", "topic", **bare("m1")),
     "cache.get": lambda run: run.read("k", "none"),
     "cache.get_across": lambda run: run.call("cache.get_across", "k", bytes_max=9),
     "cache.get_within_budget": lambda run: run.call("cache.get_within_budget", "k", items=[{"known": ""}]),
@@ -278,3 +282,46 @@ def call(run: Runner, name: str, request_id: str = "r1") -> Reply:
     if name in MUTATIONS:
         return MUTATIONS[name](run, request_id)
     return {**READS, **STATES, **LINES}[name](run)
+
+
+_PREPARED_NAMES = {"r1": "res", "alice": "a", "t": "topic", "order-17": "m1", "order-18": "m2", "delayed": "m4"}
+"""For the names in the examples of operations, the corresponding ones in the data of `prepare`."""
+
+
+def _call_with_example(name: str, example: dict[str, Any], run: Runner, request_id: str = "") -> Reply:
+    """Call a script with those fields of an example that its header names."""
+    arguments: dict[str, Any] = {}
+    for field, value in example.items():
+        if isinstance(value, str):
+            arguments[field] = _PREPARED_NAMES.get(value, value)
+        else:
+            arguments[field] = int(value) if isinstance(value, bool) else json.dumps(value)
+    target = next((arguments[field] for field in NAME_FIELDS if field in arguments), "")
+    arguments.setdefault("name", target)
+    if "receipt" in example:
+        arguments |= bare("m1")
+    if "token" in example:
+        arguments["token"] = token_of(run)
+    arguments["request_id"] = request_id
+    try:
+        return run.call(name, target, **arguments)
+    except (AssertionError, TypeError) as error:
+        error.add_note(f"This call of {name} was made from the example of its operation. {REMEDY}")
+        raise
+
+
+def _add_calls_from_examples() -> None:
+    scripts = shipped().scripts
+    unlisted = scripts.keys() - {*MUTATIONS, *READS, *STATES, *LINES}
+    for operation in DATA_OPERATIONS:
+        for name in sorted(scripts_of(operation) & unlisted):
+            sample = partial(_call_with_example, name, example_of(operation))
+            if not scripts[name].writes:
+                READS[name] = sample
+            elif any(key.name == "outcome" for key in scripts[name].keys):
+                MUTATIONS[name] = sample
+            else:
+                LINES[name] = sample
+
+
+_add_calls_from_examples()

@@ -4,7 +4,7 @@ import pytest
 
 from simpul_server.store.lua_build import bundle
 from tests.harness.support import DEADLINE_S, FLAVOURS
-from tests.lua.every_script import LINES, MUTATIONS, READS, STATES, call, prepare
+from tests.lua.every_script import LINES, MUTATIONS, READS, REMEDY, STATES, call, prepare
 from tests.lua.runner import GENERATION, KEEP_MS, SESSION_MS, Message, Reply, Runner
 
 FENCES = {"fence.install", "fence.check", "fence.check_writable", "fence.record_finding", "fence.remove"}
@@ -22,12 +22,13 @@ LEASES_AT = {
     "lock.downgrade": (1,),
 }
 """The index of the lease duration in a reply. A retry returns the remaining time there."""
+FIND_OUTCOME = "Return the reply of Idempotency.find_outcome before any other check except the fence"
 everywhere = pytest.mark.parametrize("any_server", FLAVOURS, indirect=True)
 each_mutation = pytest.mark.parametrize("name", MUTATIONS)
 
 
 def test_the_tables_of_sample_calls_name_every_script() -> None:
-    assert {*MUTATIONS, *READS, *STATES, *LINES, *FENCES} == set(bundle.shipped().scripts)
+    assert {*MUTATIONS, *READS, *STATES, *LINES, *FENCES} == set(bundle.shipped().scripts), REMEDY
 
 
 @everywhere
@@ -40,7 +41,7 @@ def test_a_stale_or_missing_fence_is_refused_without_changes(run: Runner, name: 
             call(run, name, request_id)
         before = run.snapshot()
         run.fence = f"{GENERATION}.set2"
-        assert call(run, name, request_id) == ("fence_stale", [ours.encode()])
+        assert call(run, name, request_id) == ("fence_stale", [ours.encode()]), "Compare the fence before all else"
         assert run.snapshot() == before
         run.fence = ours
     run.redis.delete(run.key("fence"))
@@ -71,7 +72,7 @@ def test_a_lost_counter_is_a_loss_of_data(run: Runner, name: str) -> None:
     prepare(run, name)
     run.redis.delete(run.key("tokens"), run.key("versions"))
     before = run.snapshot()
-    assert call(run, name) == ("fence_missing", [])
+    assert call(run, name) == ("fence_missing", []), "Check CounterLoss.is_lost before the first write"
     assert run.snapshot() == before
 
 
@@ -89,10 +90,10 @@ def test_a_script_completes_when_redis_denies_its_publish_commands(run: Runner, 
 def test_a_retry_returns_the_stored_outcome_and_changes_nothing(run: Runner, name: str) -> None:
     prepare(run, name)
     first = call(run, name, "r1")
-    assert first.code == "ok"
-    assert KEEP_MS - 10_000 < run.redis.pttl(run.key("outcome", "r1")) <= KEEP_MS
+    assert first.code == "ok", REMEDY
+    assert KEEP_MS - 10_000 < run.redis.pttl(run.key("outcome", "r1")) <= KEEP_MS, "Reply with Idempotency.keep_outcome"
     before = run.snapshot()
-    assert repeated(run, name, first) == first
+    assert repeated(run, name, first) == first, FIND_OUTCOME
     # The retry may be recorded in the stored outcome: see lock.withdraw, queue.undeliver.
     after_retry = run.snapshot()
     assert after_retry.keys() == before.keys()
@@ -130,15 +131,15 @@ def test_a_reused_request_id_is_refused_without_changes(run: Runner, name: str) 
     prepare(run, name)
     run.put("elsewhere", request_id="r1", fingerprint="another request")
     before = run.snapshot()
-    assert call(run, name, "r1") == ("request_id_reused", [])
+    assert call(run, name, "r1") == ("request_id_reused", []), FIND_OUTCOME
     assert run.snapshot() == before
-    assert call(run, name, "r2").code == "ok"
+    assert call(run, name, "r2").code == "ok", REMEDY
 
 
 @each_mutation
 def test_no_outcome_is_stored_without_a_request_id(run: Runner, name: str) -> None:
     prepare(run, name)
-    assert call(run, name, "").code == "ok"
+    assert call(run, name, "").code == "ok", REMEDY
     assert "outcome" not in run.kinds()
 
 

@@ -7,6 +7,7 @@ from functools import partial
 from itertools import count
 from typing import Any
 
+from tests.harness.operation_examples import DATA_OPERATIONS, example_of, prepare
 from tests.simulator.timed import TimedNode
 
 RETENTION_S = 2 * 3600
@@ -19,7 +20,8 @@ class Rounds:
     def __init__(self, node: TimedNode) -> None:
         self._node = node
         self._numbers = count()
-        self.paths: set[str] = set()
+        self._paths: set[str] = set()
+        """The operations that the current round has called."""
 
     def name(self) -> str:
         """A new name. All are in one partition, so that they share its indexes."""
@@ -28,7 +30,7 @@ class Rounds:
     def post(self, path: str, **body: Any) -> Any:
         response = self._node.post(path, body)
         assert response.status == 200, (path, body, response.body)
-        self.paths.add(path)
+        self._paths.add(path)
         return response.json
 
     def queue(self, topic: str, operation: str, **body: Any) -> Any:
@@ -52,6 +54,7 @@ class Rounds:
         self.queue("lasting{p}jobs", "schedule", name="lasting", every_ms=LONG_MS, paused=True, data=1)
 
     def run_one(self) -> None:
+        self._paths.clear()
         self._locks()
         self._cache()
         for topic in ("lasting{p}jobs", self.name()):
@@ -62,6 +65,18 @@ class Rounds:
             self._unconsumed(topic)
         self._dead_letters()
         self._administration()
+        self._other_operations()
+
+    def _other_operations(self) -> None:
+        """Call the example of each operation that the round has not used, and then remove its topic or value."""
+        unused = [operation for operation in DATA_OPERATIONS if operation.path not in self._paths]
+        for operation in unused:
+            request = prepare(self._node, operation.path, example_of(operation), suffix="{p}")
+            self.post(operation.path, **request)
+            if "topic" in request:
+                self.queue(request["topic"], "delete", force=True)
+            elif "key" in request:
+                self.post("/cache/invalidate", key=request["key"])
 
     @staticmethod
     def _shared_locks() -> dict[str, dict[str, Any]]:
@@ -110,7 +125,6 @@ class Rounds:
             change=1,
             request_id=self.name(),
         )
-        self.post("/cache/reset-rate-limit", key=self.name(), per_ms=SHORT_MS)
         self.post("/cache/wait", keys=[self.name()], wait_ms=10)
         self.post("/cache/get", key=self.name(), fill_ms=1000)
         token = self.post("/cache/get", key=(key := self.name()), fill_ms=1000)["fill_token"]

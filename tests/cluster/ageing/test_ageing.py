@@ -5,7 +5,6 @@ from collections import Counter
 import pytest
 
 from simpul_server.cache import tag_sweeper
-from simpul_server.catalog import OPERATIONS
 from simpul_server.duties import index_sweep
 from tests.cluster.ageing.rounds import RETENTION_S, Rounds
 from tests.harness.clients.task_stats import heartbeat
@@ -53,10 +52,8 @@ def test_ten_times_the_rounds_leave_the_same_in_redis(cluster: TimedCluster, pol
             found.append(census(cluster))
     finally:
         cluster.redis.command("CONFIG SET maxmemory 0 maxmemory-policy noeviction")
-    paths = {operation.path for operation in OPERATIONS}
-    unused = {path for path in paths - rounds.paths if path.startswith(("/lock", "/queue", "/cache", "/atomic"))}
-    assert not unused, f"add these to a round: {unused}"
-    assert not (grown := found[1] - found[0]), f"ten more rounds left {dict(grown)}"
+    grown = found[1] - found[0]
+    assert not grown, f"Ten more rounds left {dict(grown)}. Let this data expire, or end it in a round of rounds.py"
     assert node.get("/queue/lasting{p}unconsumed").json["ready"] == 1
     assert rounds.post("/cache/invalidate", tag="lasting")["invalidated"] == 1
 

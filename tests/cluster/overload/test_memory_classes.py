@@ -3,9 +3,7 @@
 An operation is called with the request of its first example, so a new one is tested without a line here.
 """
 
-import json
 from collections.abc import Iterator
-from itertools import count
 from typing import Any, NamedTuple
 
 import pytest
@@ -16,6 +14,7 @@ from simpul_server.api.operation import Operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.catalog import OPERATIONS
 from simpul_server.limits import LEASE_MS_SHORT, SMALL_REQUEST_BYTES_MAX
+from tests.harness.operation_examples import EXAMPLE_RECEIPT, HOUR_MS, example_of, prepare
 from tests.harness.redis.memory_levels import ballasted_node, filled_to
 from tests.harness.support import HttpNode, RedisServer, redis_server
 
@@ -23,7 +22,6 @@ pytestmark = pytest.mark.slow
 
 LEVELS = (50, 82, 87, 92, 97, 110)
 LARGE = "x" * SMALL_REQUEST_BYTES_MAX
-HOUR_MS = 3_600_000
 NEARLY_FULL, OUT_OF_MEMORY = "store_nearly_full", "store_out_of_memory"
 REFUSALS = {
     classes.NEW_WORK.name: (85, NEARLY_FULL),
@@ -33,23 +31,19 @@ REFUSALS = {
 }
 """From which percentage a class is refused, and how. The others always pass."""
 
-EXAMPLE_RECEIPT, EXAMPLE_TOKEN = "1.1.1763890000123.order-17", 68_719_476_737
 ACK = {"op": "queue.ack", "topic": "t", "receipt": EXAMPLE_RECEIPT, "result": LARGE}
 CHANGES: dict[str | tuple[str, str], dict[str, Any]] = {
-    "/lock/acquire": {"resource": "r2", "ttl_ms": LEASE_MS_SHORT},
-    ("/lock/acquire", "a lease of more than 60 s"): {"resource": "r2", "ttl_ms": LEASE_MS_SHORT + 1},
+    "/lock/acquire": {"ttl_ms": LEASE_MS_SHORT},
+    ("/lock/acquire", "a lease of more than 60 s"): {"ttl_ms": LEASE_MS_SHORT + 1},
     "/lock/renew": {"ttl_ms": 2 * HOUR_MS},
     "/queue/ack": {"result": LARGE},
     "/queue/bury": {"error": "failed", "traceback": LARGE},
-    "/queue/delete": {"force": True},
     "/queue/extend": {"progress": LARGE},
     "/queue/nack": {"error": "failed", "traceback": LARGE},
     "/queue/redrive": {"to": "t2"},
     ("/queue/redrive", "both topics on one Redis server"): {"to": "t2"},
     "/queue/signal": {"data": LARGE},
     "/queue/step": {"result": LARGE},
-    "/queue/subscribe": {"topic": "t2"},
-    "/queue/unsubscribe": {"topic": "t3"},
     "/cache/get": {"key": "k3", "fill_ms": 1_000},
     ("/cache/get", "`refresh`"): {"fill_ms": 1_000, "refresh": True},
     "/cache/touch": {"ttl_ms": 2 * HOUR_MS},
@@ -78,7 +72,7 @@ class Case(NamedTuple):
 
 
 def cases_of(operation: Operation) -> Iterator[Case]:
-    path, example = operation.path, dict(operation.examples[0].request)
+    path, example = operation.path, example_of(operation)
     if path != NEEDS_TWO_SERVERS:
         yield Case(path, path, example | CHANGES.get(path, {}), operation.memory)
     if operation.memory.special_case:
@@ -90,37 +84,6 @@ def cases_of(operation: Operation) -> Iterator[Case]:
 
 CASES = [case for operation in OPERATIONS if operation.guarantee is not DECIDED for case in cases_of(operation)]
 DECISIONS = [operation for operation in OPERATIONS if operation.guarantee is DECIDED]
-_numbers = count()
-
-
-def prepare(node: HttpNode, case: Case) -> dict[str, Any]:
-    """Create what the examples refer to, under names of the case's own. Returns its request with these names."""
-    number = next(_numbers)
-    names: dict[Any, Any] = {name: f"{name}-{number}" for name in ("t", "t2", "t3", "r1", "r2", "k", "k3", "api:ada")}
-    if case.path.startswith("/lock/"):
-        mode = "shared" if case.path == "/lock/upgrade" else "exclusive"
-        hold = node.ok("/lock/acquire", resource=names["r1"], owner="alice", mode=mode, ttl_ms=HOUR_MS)
-        names[EXAMPLE_TOKEN] = hold["token"]
-    elif case.path.startswith("/cache/"):
-        node.ok("/cache/put", key=names["k"], value=1, ttl_ms=HOUR_MS)
-    else:
-        names |= prepare_topic(node, names["t"])
-        node.ok("/queue/subscribe", topic=names["t3"], subscription="s")
-    text = json.dumps(case.request)
-    for name, own in names.items():
-        text = text.replace(f": {json.dumps(name)}", f": {json.dumps(own)}")
-    request: dict[str, Any] = json.loads(text.replace(EXAMPLE_RECEIPT, names.get(EXAMPLE_RECEIPT, "")))
-    return request
-
-
-def prepare_topic(node: HttpNode, topic: str) -> dict[str, str]:
-    messages = [{"id": name, "data": 1, "keep_finished_ms": HOUR_MS} for name in ("dead", "order-17", "order-18")]
-    node.ok("/queue/publish", topic=topic, messages=[*messages, {"data": 1, "delay_ms": HOUR_MS}])
-    dead, running = node.ok("/queue/consume", topic=topic, max=2, visibility_ms=HOUR_MS)["messages"]
-    node.ok("/queue/bury", topic=topic, receipt=dead["receipt"])
-    node.ok("/queue/schedule", topic=topic, name="nightly", every_ms=24 * HOUR_MS, data=1)
-    batch = node.ok("/queue/batch", topic=topic, messages=[{"data": 1}])["batch"]
-    return {EXAMPLE_RECEIPT: running["receipt"], "b-6f1c0e52a9d34b7788e0": batch}
 
 
 @pytest.fixture(scope="module")
@@ -144,7 +107,7 @@ def expected(memory: MemoryClass, percent: int) -> str | None:
 def test_each_operation_is_refused_only_as_its_class_says(
     redis: RedisServer, fillable_node: HttpNode, percent: int
 ) -> None:
-    requests = [prepare(fillable_node, case) for case in CASES]
+    requests = [prepare(fillable_node, case.path, case.request) for case in CASES]
     with filled_to(redis, fillable_node, percent):
         responses = [fillable_node.post(case.path, request) for case, request in zip(CASES, requests, strict=True)]
     codes = {case.name: response.json.get("code") for case, response in zip(CASES, responses, strict=True)}

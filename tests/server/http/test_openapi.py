@@ -50,24 +50,6 @@ def test_server_url_is_relative_behind_a_proxy(node: NodeProcess, headers: dict[
     assert call(f"{node.url}/openapi.json", headers=headers).json["servers"][0]["url"] == "."
 
 
-def test_every_example_in_the_document_is_accepted_as_well_formed(node: NodeProcess) -> None:
-    for operation in OPERATIONS:
-        for example in (one.request for one in operation.examples):
-            answer = node.post(operation.path, {**example, **({"timeout": 0} if "mode" in example else {})})
-            # What these examples name is made up, or comes later.
-            unknown = {
-                **dict.fromkeys(
-                    ("/scripts/stage", "/scripts/activate", "/queue/delete", "/queue/find", "/cache/touch"), 404
-                ),
-                **dict.fromkeys(("/cache/expire", "/queue/cancel", "/queue/find-batch", "/queue/run-schedule"), 404),
-                **dict.fromkeys(("/queue/signal", "/queue/read-stream"), 404),
-                "/cluster/adopt": 422,
-                **dict.fromkeys(("/access/rotate-key", "/access/revoke-key", "/access/remove-tenant"), 404),
-            }
-            is_made_up = answer.status == unknown.get(operation.path)
-            assert answer.status in (200, 409) or is_made_up, (operation.path, example, answer)
-
-
 def _paths() -> list[str]:
     """All but the document's own path, which schemathesis leaves out and another test compares byte for byte, and the
     stream of events, which does not end: test_events.py and test_bad_input.py are about that one. After the last, all

@@ -1,120 +1,92 @@
 """A request id belongs to one request: a repeat gets the first answer, and another request is refused."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
 import redis
+from msgspec import inspect
 
+from simpul_server.api.operation import Operation
 from simpul_server.catalog import OPERATIONS
 from tests.harness.clients.wire import Wire, post
 from tests.harness.in_process.loop_node import LoopNode
+from tests.harness.operation_examples import DATA_OPERATIONS, REMEDY, example_of, prepare
 from tests.harness.support import DEADLINE_S, NodeProcess
 
-Bodies = tuple[dict[str, Any], dict[str, Any]]
-_EXPORTED = {"id": "a", "state": "ready", "published_ms": 1, "data": 1}
-ON_TOPICS: dict[str, Bodies] = {
-    "batch": ({"messages": [{"data": 1}]}, {"messages": [{"data": 2}]}),
-    "cancel": ({"id": "a"}, {"id": "b"}),
-    "consume": ({"max": 1}, {"max": 2}),
-    "import": ({"messages": [_EXPORTED]}, {"messages": []}),
-    "kick": ({"max": 1}, {"max": 2}),
-    "pause": ({"consume": False}, {"publish": False}),
-    "publish": ({"data": 1}, {"data": 2}),
-    "purge": ({"state": "dead"}, {"state": "ready"}),
-    "redrive": ({"max": 1}, {"max": 2}),
-    "rerun": ({"ids": ["a"], "step": "s"}, {"ids": ["a"], "step": "t"}),
-    "run-schedule": ({"name": "s"}, {"name": "t"}),
-    "schedule": ({"name": "s", "data": 1, "every_ms": 600_000}, {"name": "s", "data": 2, "every_ms": 600_000}),
-    "settings": ({"max_length": 5}, {"max_length": 6}),
-    "signal": ({"id": "a", "name": "s"}, {"id": "a", "name": "t"}),
-    "subscribe": ({"subscription": "a"}, {"subscription": "b"}),
-    "unschedule": ({"name": "s"}, {"name": "t"}),
-    "unsubscribe": ({"subscription": "a"}, {"subscription": "b"}),
-}
-ON_DELIVERIES: dict[str, Bodies] = {
-    "ack": ({}, {"receipt": None, "id": "another"}),
-    "bury": ({"reason": "a"}, {"reason": "b"}),
-    "extend": ({"visibility_ms": 60_000}, {"visibility_ms": 90_000}),
-    "nack": ({"delay_ms": 60_000}, {"delay_ms": 90_000}),
-    "suspend": ({"name": "s", "kind": "wait"}, {"name": "t", "kind": "wait"}),
-}
-ON_KEYS: dict[str, Bodies] = {
-    "correct-rate-limit": (
-        {"per_ms": 60_000, "admitted_ms": 0, "change": 1},
-        {"per_ms": 60_000, "admitted_ms": 0, "change": 2},
-    ),
-    "expire": ({"ttl_ms": 60_000}, {}),
-    "increment": ({"by": 1}, {"by": 2}),
-    "invalidate": ({}, {"if_version": 1}),
-    "put": ({"value": 1}, {"value": 2}),
-    "rate-limit": ({"limit": 9, "per_ms": 60_000}, {"limit": 9, "per_ms": 60_000, "cost": 2}),
-    "rate-limits": ({"limits": [{"limit": 9, "per_ms": 60_000}]}, {"limits": [{"limit": 8, "per_ms": 60_000}]}),
-    "reset-rate-limit": ({"per_ms": 60_000}, {"per_ms": 90_000}),
-    "touch": ({"ttl_ms": 60_000}, {"ttl_ms": 90_000}),
-}
-ON_LOCKS: dict[str, Bodies] = {
-    "acquire": ({"owner": "b", "mode": "shared"}, {"owner": "c", "mode": "shared"}),
-    "downgrade": ({}, {"owner": "b"}),
-    "force-release": ({"reason": "a"}, {"reason": "b"}),
-    "release": ({}, {"owner": "b"}),
-    "renew": ({"ttl_ms": 60_000}, {"ttl_ms": 90_000}),
-    "upgrade": ({}, {"owner": "b"}),
-}
-REQUESTS = {
-    f"{noun}/{name}": (field, bodies)
-    for noun, field, some in (
-        ("/queue", "topic", ON_TOPICS | ON_DELIVERIES),
-        ("/cache", "key", ON_KEYS),
-        ("/lock", "resource", ON_LOCKS),
-    )
-    for name, bodies in some.items()
-}
-OF_ONE_ANSWER = ("ttl_ms", "waited_ms", "expires_in_ms")
-"""The response to a repeat has the remaining time."""
+OF_MANY_NAMES = ("/cache/mput", "/queue/heartbeat")
+"""These requests span partitions, so they have no single stored outcome."""
+WITH_OUTCOME = [
+    operation
+    for operation in DATA_OPERATIONS
+    if "request_id" in operation.request.__struct_fields__ and operation.path not in OF_MANY_NAMES
+]
+MAY_DIFFER_IN_A_RETRY = ("request_id", "timeout", "wait_ms")
+REMAINING_TIMES = ("ttl_ms", "waited_ms", "expires_in_ms")
+"""Fields of a response that a repeat computes again."""
 
 
-def test_request_id_cases_cover_every_operation_on_a_name() -> None:
-    with_id = {one.path for one in OPERATIONS if "request_id" in one.request.__struct_fields__}
-    of_many_names = {"/cache/mput", "/queue/heartbeat"}
-    assert {path for path in with_id if path.startswith(("/cache/", "/lock/", "/queue/"))} - of_many_names == {
-        *REQUESTS
-    }
+def changed(value: Any) -> Any:
+    """Another JSON value of the same form. In a list or an object, the first member changes."""
+    if isinstance(value, list):
+        return [*map(changed, value[:1]), *value[1:]]
+    if isinstance(value, dict):
+        return value | {field: changed(value[field]) for field in list(value)[:1]}
+    if isinstance(value, bool):
+        return not value
+    return f"{value}x" if isinstance(value, str) else (value or 0) + 1
 
 
-def _prepared(node: NodeProcess, path: str, about: dict[str, Any]) -> dict[str, Any]:
-    """What the operation needs is there; returns the fields that name it."""
-    if path in ("/cache/expire", "/cache/touch"):
-        node.post("/cache/put", {**about, "value": 1})
-    if path in ("/queue/cancel", "/queue/signal"):
-        node.post("/queue/publish", {**about, "id": "a", "data": 1})
-    if path == "/queue/run-schedule":
-        node.post("/queue/schedule", {**about, "name": "s", "data": 1, "every_ms": 600_000, "paused": True})
-    if path == "/queue/unsubscribe":
-        node.post("/queue/subscribe", {**about, "subscription": "a"})
-    if path == "/queue/consume" or path.removeprefix("/queue/") in ON_DELIVERIES:
-        node.post("/queue/publish", {**about, "data": 1})
-    if path.removeprefix("/queue/") in ON_DELIVERIES:
-        about["receipt"] = node.post("/queue/consume", about).json["receipt"]
-    if path.startswith("/lock/") and path != "/lock/acquire":
-        about["owner"] = "a"
-        mode = "shared" if path == "/lock/upgrade" else "exclusive"
-        about["token"] = node.post("/lock/acquire", {**about, "mode": mode}).json["token"]
-    return about
+def sample_values(kind: inspect.Type) -> Iterator[Any]:
+    """Valid values of a field that is a number, a flag or a choice."""
+    match kind:
+        case inspect.Metadata():
+            yield from sample_values(kind.type)
+        case inspect.UnionType():
+            for member in kind.types:
+                yield from sample_values(member)
+        case inspect.LiteralType():
+            yield from kind.values
+        case inspect.BoolType():
+            yield from (True, False)
+        case inspect.IntType():
+            least = kind.ge or 0
+            yield from (least + 1, least + 2)
 
 
-@pytest.mark.parametrize("path", REQUESTS)
-def test_an_id_cannot_be_used_for_another_request(node: NodeProcess, name: Callable[[], str], path: str) -> None:
-    field, (first, other) = REQUESTS[path]
-    about = _prepared(node, path, {field: name()}) | {"request_id": name()}
+def single_changes(operation: Operation, request: dict[str, Any]) -> Iterator[tuple[str, Any]]:
+    """Another value for each field of the request, and for each number, flag or choice that it leaves out."""
+    for field in inspect.type_info(operation.request).fields:
+        name = field.encode_name
+        candidates = list(sample_values(field.type))
+        if name in request:
+            candidates.append(changed(request[name]))
+        others = [value for value in candidates if value != request.get(name, field.default)]
+        if others and name not in MAY_DIFFER_IN_A_RETRY:
+            yield name, others[0]
 
-    def answer(body: dict[str, Any]) -> Any:
-        response = node.post(path, {**about, **body})
-        return response.status, {name: value for name, value in response.json.items() if name not in OF_ONE_ANSWER}
 
-    assert answer(first) == answer(first)
-    status, reused = answer(other)
-    assert (status, reused["code"]) == (422, "request_id_reused")
+@pytest.mark.parametrize("operation", WITH_OUTCOME, ids=lambda operation: operation.path)
+def test_an_id_cannot_be_used_for_another_request(
+    loop_node: LoopNode, name: Callable[[], str], operation: Operation
+) -> None:
+    # Each partition keeps its own outcomes. The braces keep a changed name in the same partition.
+    request = prepare(loop_node, operation.path, example_of(operation), suffix="{p}") | {"request_id": name()}
+
+    def send(body: dict[str, Any]) -> dict[str, Any]:
+        response = loop_node.post(operation.path, body)
+        return {field: value for field, value in response.json.items() if field not in REMAINING_TIMES}
+
+    first = send(request)
+    assert "code" not in first, REMEDY
+    remedy = "Pass the request to the call of the script, and use lib/idempotency there, as cache.increment does"
+    assert send(request) == first, remedy
+    codes = {field: send(request | {field: value}).get("code") for field, value in single_changes(operation, request)}
+    if operation.path == "/lock/force-release":
+        del codes["token"]  # a repeat is compared with the decision in the Raft log, which lacks this filter
+    # Some fields exclude or require others. A node refuses such a request before it looks for an outcome.
+    well_formed = {field: code for field, code in codes.items() if code not in ("field_invalid", "field_missing")}
+    assert set(well_formed.values()) == {"request_id_reused"}, f"{remedy}. The codes by changed field: {codes}"
 
 
 def test_repeat_without_a_wait_reports_whether_the_lock_was_granted(node: NodeProcess, name: Callable[[], str]) -> None:
@@ -162,7 +134,8 @@ def test_request_id_is_ignored_where_a_repeat_is_harmless_and_refused_elsewhere(
             refusing.add(operation.path)
         else:
             assert response.status == node.post(operation.path, example).status != 422, operation.path
-    assert refusing == {"/queue/delete", *(f"/cluster/{verb}-node" for verb in ("demote", "move", "promote", "remove"))}
+    expected = {"/queue/delete", *(f"/cluster/{verb}-node" for verb in ("demote", "move", "promote", "remove"))}
+    assert refusing == expected, "Give the request a field `request_id`, or declare `is_idempotent` in its @operation"
 
 
 def test_ignored_request_id_stores_no_outcome_and_may_differ_from_the_header(
