@@ -27,7 +27,7 @@ def test_every_public_name_has_a_docstring(kind: type) -> None:
     members = inspect.getmembers(kind, lambda one: inspect.isfunction(one) or isinstance(one, property))
     lacking = [name for name, member in members if not name.startswith("_") and not inspect.getdoc(member)]
     assert kind.__doc__
-    assert not lacking
+    assert not lacking, "Give these a docstring. For the blocking client, write it in aio/ and run `make generate`"
 
 
 def test_errors_that_are_spoken_of_can_be_imported_from_the_package() -> None:
@@ -36,7 +36,7 @@ def test_errors_that_are_spoken_of_can_be_imported_from_the_package() -> None:
     words = {word for member in members for word in re.findall(r"\w+", inspect.getdoc(member) or "")}
     named = {word for word in words if isinstance(getattr(errors, word, None), type)}
     assert {"LockHeld", "OperationRefused"} <= named
-    assert named <= {*simpul.__all__, "SimpulError"}
+    assert named <= {*simpul.__all__, "SimpulError"}, "Export these errors from client/simpul/__init__.py"
 
 
 def test_the_package_lists_its_names() -> None:
@@ -55,4 +55,6 @@ def test_return_types_of_methods_are_in_the_reference() -> None:
     }
     names = {one.__name__ for one in returned if isinstance(one, type) and one.__module__.startswith("simpul.")}
     assert "TopicStatus" in names
-    assert names - described == set()
+    assert names - described == set(), (
+        "Add these to _CLASSES in tools/generate/client_pages.py, and run `make generate`"
+    )

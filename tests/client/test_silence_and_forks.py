@@ -88,10 +88,11 @@ def single_calls(kind, target):
 
     def operation(method):
         def call(client, name):
-            values = {"keys": [name], "values": {name: 1}, "versions": {name: 0}, "ttl": 60, "limit": 1, "per": 60}
+            values = {"keys": [name], "values": {name: 1}, "versions": {name: 0}}
+            values_by_type = {"int": 1, "Seconds": 60, "Seconds | None": 60}
             bound = getattr(target(client, name), method)
             required = {
-                parameter.name: values.get(parameter.name, name)
+                parameter.name: values.get(parameter.name, values_by_type.get(parameter.annotation, name))
                 for parameter in inspect.signature(bound).parameters.values()
                 if parameter.default is parameter.empty and parameter.kind is not parameter.VAR_KEYWORD
             }
@@ -221,5 +222,9 @@ async def test_call_succeeds_in_the_parent_and_in_a_child_that_is_forked_during_
 
     await done(client.get(name()))  # the child inherits an open connection
     before_each_request(client, fork)
-    await done(operation(client, name()))
+    try:
+        await done(operation(client, name()))
+    except (SimpulError, TypeError, ValueError) as error:
+        error.add_note("If this method needs data or other arguments, give it a scenario in OPERATIONS in this file.")
+        raise
     assert set(exit_codes) == {0}

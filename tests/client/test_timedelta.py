@@ -39,7 +39,9 @@ def test_no_public_argument_is_annotated_as_seconds_without_timedelta() -> None:
     annotations |= {f"TopicSettings.{name}": kind for name, kind in TopicSettings.__annotations__.items()}
     assert annotations["Simpul.lock(ttl)"] == "Seconds"
     floats = {name: str(kind) for name, kind in annotations.items() if "float" in str(kind)}
-    assert [name for name, kind in floats.items() if not re.search("timedelta|datetime", kind)] == []
+    assert [name for name, kind in floats.items() if not re.search("timedelta|datetime", kind)] == [], (
+        "Annotate these as `Seconds`"
+    )
 
 
 class Sent(BaseException):

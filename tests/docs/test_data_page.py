@@ -40,25 +40,29 @@ def test_every_field_prefix_and_band_is_on_one_line_with_its_value() -> None:
         for name, value in constants.items()
         if not any(f"`{name}`" in line and f"`{value}" in line for line in lines)
     }
-    assert missing == {}
+    assert missing == {}, "Describe these in docs/reference/data.md"
 
 
 def test_every_hash_field_that_a_script_spells_out_is_on_the_page() -> None:
     sources = "".join(path.read_text() for path in LUA_FILES)
     fields = set(map(as_on_the_page, re.findall(r'"H[A-Z]+", [\w.]+, ("[^"]+")', sources)))
     assert fields, "the search finds them"
-    assert [field for field in fields if not re.search(rf"\| `{re.escape(field)}[`<]", PAGE)] == []
+    assert [field for field in fields if not re.search(rf"\| `{re.escape(field)}[`<]", PAGE)] == [], (
+        "Describe these in docs/reference/data.md"
+    )
 
 
 def test_every_packed_value_of_a_job_or_batch_is_on_the_page() -> None:
     sources = "".join(path.read_text() for path in LUA_FILES)
     values = set(re.findall(r"\b(?:job|batch)\.(\w+)", without_texts(sources)))
     assert "keep_ms" in values, "the search finds them"
-    assert [value for value in values if f"`{value}`" not in PAGE] == []
+    assert [value for value in values if f"`{value}`" not in PAGE] == [], "Describe these in docs/reference/data.md"
 
 
 def test_every_key_of_a_partition_is_on_the_page() -> None:
     partition = Partition("simpul", 0)
     keys = [value for value in vars(partition).values() if isinstance(value, bytes)]
     kinds = {key.removeprefix(partition.prefix).decode() for key in keys} - {""}
-    assert [kind for kind in kinds if not re.search(rf"^\| `{kind}[`<]", PAGE, re.MULTILINE)] == []
+    assert [kind for kind in kinds if not re.search(rf"^\| `{kind}[`<]", PAGE, re.MULTILINE)] == [], (
+        "Add these to lua/keys.toml, and run `make generate`"
+    )

@@ -29,7 +29,9 @@ CALLS: dict[str, Callable[[Runner, int], Reply]] = {
 
 def test_the_table_names_every_script_with_a_bound() -> None:
     scripts = bundle.shipped().scripts
-    assert {name for name, script in scripts.items() if "latest_ms" in [arg.name for arg in script.args]} == {*CALLS}
+    assert {name for name, script in scripts.items() if "latest_ms" in [arg.name for arg in script.args]} == {*CALLS}, (
+        "Add a call of each script that uses ARGV.latest_ms to CALLS in this file"
+    )
 
 
 @pytest.mark.parametrize("name", CALLS)

@@ -66,4 +66,6 @@ def test_every_name_in_a_request_needs_a_scope(package: str, request_type: type[
     named = {field.name for field in msgspec.structs.fields(request_type)} & NAMES.get(package, set())
     if any(isinstance(need, NeedOfList) for need in needs):
         named -= {"prefix", "topic"}  # these choose among those that the key may see
-    assert named == {need.field for need in needs if isinstance(need, Need) and need.field}
+    assert named == {need.field for need in needs if isinstance(need, Need) and need.field}, (
+        "Add a Need for each of these fields to `needs` of the operation"
+    )

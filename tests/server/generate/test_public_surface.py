@@ -10,7 +10,8 @@ def test_public_surface_of_every_release_still_exists() -> None:
     lost = "\n".join(broken(recorded(), present()))
     assert not lost, (
         f"This change breaks programs that rely on these lines of {PATH}:\n{lost}\n"
-        "Keep the old name or default beside the new one. A line that was released is never removed from the list."
+        "Keep the old name or default beside the new one. A line that was released is never removed from the list. "
+        "If no release had these lines, delete them there."
     )
 
 

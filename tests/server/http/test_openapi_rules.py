@@ -37,8 +37,10 @@ def schema_of(answer: dict[str, Any]) -> dict[str, Any]:
 
 def test_operations_have_names_that_read_like_functions() -> None:
     names = [one["operationId"] for one in ENDPOINTS.values()]
-    assert len(set(names)) == len(names)
-    assert [name for name in names if not re.fullmatch(r"[a-z]+([A-Z][a-z]+)+", name)] == []
+    assert len(set(names)) == len(names), "Give each @operation another `name`"
+    assert [name for name in names if not re.fullmatch(r"[a-z]+([A-Z][a-z]+)+", name)] == [], (
+        "Use a verb and a noun, as in name='incrementValue'"
+    )
 
 
 def test_each_operation_belongs_to_one_of_eight_described_groups() -> None:
@@ -63,7 +65,7 @@ def test_everything_is_described() -> None:
         for field, about in schema.get("properties", {}).items()
         if not about.get("description")
     ]
-    assert silent == []
+    assert silent == [], "Give these functions, types and fields a docstring"
 
 
 def test_null_stands_beside_another_type_only() -> None:
@@ -105,7 +107,9 @@ def test_responses_allow_additional_fields_and_requests_do_not() -> None:
     said = {
         name: schema["additionalProperties"] for name, schema in objects.items() if "additionalProperties" in schema
     }
-    assert said == {**dict.fromkeys(structs_in(forms), False), "Problem": True}
+    assert said == {**dict.fromkeys(structs_in(forms), False), "Problem": True}, (
+        "Set forbid_unknown_fields=True on request types, and only on those"
+    )
 
 
 def test_response_variants_are_unambiguous() -> None:
@@ -132,7 +136,9 @@ def test_enums_are_named_schemas() -> None:
     words = [word for one in named for word in one]
     assert len(words) == len(set(words))
     unnamed = [part["enum"] for at, part in parts(SCHEMAS) if "enum" in part and at.count("/") > 1]
-    assert [one for one in unnamed if len(one) == 1 or not set(one) & set(words)] == []
+    assert [one for one in unnamed if len(one) == 1 or not set(one) & set(words)] == [], (
+        "Assign the Literal to a name with a docstring, as LockMode does"
+    )
 
 
 def test_every_request_and_response_has_a_short_example() -> None:

@@ -29,4 +29,6 @@ def structs_in(kind: Type) -> Iterator[tuple[str, str]]:
 
 def test_a_field_that_is_added_to_a_request_defaults_to_unset() -> None:
     today = dict(one for operation in OPERATIONS for kind in operation.requests for one in structs_in(type_info(kind)))
-    assert {name: today[name] for name in RELEASED} == RELEASED
+    assert {name: today[name] for name in RELEASED} == RELEASED, (
+        "Declare the new field as `name: Type | UnsetType = UNSET`"
+    )

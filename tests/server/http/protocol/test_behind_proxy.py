@@ -132,6 +132,11 @@ def test_proxy_refuses_unauthenticated_clients(proxy: Proxy) -> None:
     assert proxy.ask("GET", "/readyz", Authorization="").status == 401
 
 
+def test_proxy_keeps_released_operator_paths_closed() -> None:
+    released = {f"/queue/{name}" for name in ("delete", "import", "kick", "pause", "purge")} | {"/lock/force-release"}
+    assert released <= CLOSED_OPERATIONS
+
+
 def test_proxy_blocks_operator_paths_in_every_spelling(proxy: Proxy) -> None:
     for method, path in [*(("POST", one.path) for one in OPERATIONS), *(("GET", one.path) for one in READS)]:
         is_closed = path in CLOSED_OPERATIONS or (path.startswith(CLOSED) and path != "/cluster/emptied")

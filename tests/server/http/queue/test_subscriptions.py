@@ -73,7 +73,9 @@ def test_a_publish_after_the_last_subscription_went_is_for_the_topic(node: NodeP
 def test_a_subscription_that_is_not_there_is_named(node: NodeProcess, topic: str, operation: Operation) -> None:
     named = {"topics": [topic]} if "topics" in operation.request.__struct_fields__ else {"topic": topic}
     answer = node.post(operation.path, {**operation.examples[0].request, **named, "subscription": "none"})
-    assert (answer.status, answer.json["code"]) == (404, "subscription_unknown"), answer
+    assert (answer.status, answer.json.get("code")) == (404, "subscription_unknown"), (
+        "If the script finds nothing, call check_known, as queue/delivery/left.py does"
+    )
     assert topic in answer.json["detail"]
     assert "none" in answer.json["detail"]
     assert node.get(f"/queue/{topic}?subscription=none").status == 404

@@ -12,4 +12,7 @@ def test_the_commands_that_are_tried_are_those_that_scripts_call(server: RedisSe
         commands = {name.upper() for name in client.command()}
     sources = "".join(script.source for script in bundle.shipped().scripts.values())
     tried = {command for several, _ in CALLS for command in several.split()}
-    assert tried == commands.intersection(re.findall('"([A-Z]+)"', sources))
+    assert tried == commands.intersection(re.findall('"([A-Z]+)"', sources)), (
+        "Use only the commands in CALLS of store/connection/redis_permissions.py, and remove unused ones there. If "
+        "you add one, operators with a restricted Redis user must grant it before they upgrade"
+    )

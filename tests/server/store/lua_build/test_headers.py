@@ -124,7 +124,9 @@ def code_of(script: LuaScript) -> str:
 
 def test_every_script_is_called() -> None:
     sources = "".join(path.read_text() for path in (ROOT / "service").rglob("*.py"))
-    assert set(re.findall(r'Script\("([\w.]+)"', sources)) == set(SCRIPTS) - OF_THE_LEADER
+    assert set(re.findall(r'Script\("([\w.]+)"', sources)) == set(SCRIPTS) - OF_THE_LEADER, (
+        'Declare each script as Script("group.name") in the module that calls it'
+    )
 
 
 @pytest.mark.slow
@@ -148,7 +150,7 @@ def test_only_the_last_arguments_repeat() -> None:
         found = [[argument.repeats for argument in arguments] for arguments in (script.keys, script.args)]
         return found == [sorted(repeats) for repeats in found]
 
-    assert breaking(keeps_rule) == []
+    assert breaking(keeps_rule) == [], "Move the keys and arguments with a + to the end of their lists"
 
 
 def test_the_fence_is_the_first_thing_a_script_reads() -> None:
@@ -158,18 +160,23 @@ def test_the_fence_is_the_first_thing_a_script_reads() -> None:
         reads_fence = first is not None and (first[3] or first.groups()[:2] in (("GET", "1"), ("MGET", "1")))
         return is_fence and bool(reads_fence)
 
-    assert breaking(keeps_rule) == []
+    assert breaking(keeps_rule) == [], "Begin KEYS with `fence`, and read that key in the first GET or MGET"
 
 
 def test_every_reply_is_in_the_registry() -> None:
-    assert breaking(lambda script: {reply.code for reply in script.replies} <= {OK, *BY_CODE}) == []
+    assert breaking(lambda script: {reply.code for reply in script.replies} <= {OK, *BY_CODE}) == [], (
+        "Add the code to lua/errors.toml, and run `make generate`"
+    )
 
 
 def test_a_script_that_does_not_write_says_so() -> None:
     writes = re.compile(
         r'redis\.p?call\("(SET|HSET\w*|XADD|INCR|DEL|UNLINK|[LR]PUSH|LPOP|Z(?:ADD|REM)|HDEL|PEXPIREAT|PUBLISH)"'
     )
-    assert breaking(lambda script: bool(writes.search(code_of(script))) == script.writes) == []
+    assert breaking(lambda script: bool(writes.search(code_of(script))) == script.writes) == [], (
+        "Write `Retry: read-only` in the header of a script only if it never writes. If it writes with another "
+        "command, add that to the pattern above"
+    )
 
 
 def test_what_clients_change_is_kept_as_an_outcome_and_nothing_else_is() -> None:
@@ -179,7 +186,10 @@ def test_what_clients_change_is_kept_as_an_outcome_and_nothing_else_is() -> None
         is_of_clients = not is_duty(script) and script.name not in KNOWN_OTHERWISE
         return ("outcome" in names(script.keys)) == (script.writes and is_of_clients)
 
-    assert breaking(keeps_rule) == []
+    assert breaking(keeps_rule) == [], (
+        "Give a writing script the key `outcome?`, and use lib/idempotency. If a repeat is harmless, add it to a set "
+        "of KNOWN_OTHERWISE in this file"
+    )
 
 
 def test_background_task_is_refused_to_a_former_partition_owner() -> None:
@@ -195,11 +205,15 @@ def test_no_script_asks_for_unbounded_work() -> None:
             return False
         return set(re.findall(r"\bunpack\(([\w.]+)(?:\([^()]*\))?\)", code)) <= UNPACKED_WHOLE
 
-    assert breaking(keeps_rule) == []
+    assert breaking(keeps_rule) == [], (
+        "Read a bounded range, and use no cjson. Give `unpack` a range, or state the bound in UNPACKED_WHOLE"
+    )
 
 
 def test_every_script_has_tests_of_its_own() -> None:
-    assert breaking(lambda script: any((ROOT / "tests/lua").glob(script.name.replace(".", "/**/test_") + ".py"))) == []
+    assert (
+        breaking(lambda script: any((ROOT / "tests/lua").glob(script.name.replace(".", "/**/test_") + ".py"))) == []
+    ), "Test the script `group.name` in a file test_name.py below tests/lua/group/"
 
 
 @pytest.mark.slow
@@ -216,7 +230,9 @@ def test_every_refusal_of_a_script_is_known_to_python() -> None:
     sources = "".join(path.read_text() for path in (ROOT / "service").rglob("*.py") if path.name != "error_registry.py")
     words = set(re.findall(r"\w+", sources))
     replied = {reply.code for script in SCRIPTS.values() for reply in script.replies} - {OK}
-    assert [code for code in replied if not {code, BY_CODE[code].__name__} & words] == []
+    assert [code for code in replied if not {code, BY_CODE[code].__name__} & words] == [], (
+        "Raise the error for this code where the script is called"
+    )
 
 
 def test_the_sha_is_the_one_redis_computes(any_server: RedisServer) -> None:
