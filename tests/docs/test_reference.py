@@ -295,6 +295,7 @@ def test_every_name_in_backticks_exists(one: Page, known: set[str]) -> None:
 def _known_words() -> Iterator[str]:
     yield from BY_CODE
     yield from CLUSTER_SETTINGS
+    yield from inspect.signature(Operation).parameters
     yield from (*redis_url_options.OPTIONS, *offers.GUARDS)
     yield from (limit.name for limit in limit_counts.ALL)
     kinds = [kind for operation in OPERATIONS for kind in (*operation.requests, *operation.replies)]
