@@ -263,7 +263,7 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
         '409':
-          description: 'Refused: `lock_not_held`, `token_stale`, `lock_mode_mismatch`, `lock_quarantine`.'
+          description: 'Refused: `lock_not_held`, `token_stale`, `lock_lost`, `lock_mode_mismatch`, `lock_quarantine`.'
           content:
             application/problem+json:
               schema:
@@ -828,8 +828,8 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
         '409':
-          description: 'Refused: `lock_held`, `lock_deadlock`, `lock_not_held`, `token_stale`, `lock_mode_mismatch`, `lock_hold_exceeded`,
-            `lock_quarantine`, `lock_released`.'
+          description: 'Refused: `lock_held`, `lock_deadlock`, `lock_not_held`, `token_stale`, `lock_lost`, `lock_mode_mismatch`,
+            `lock_hold_exceeded`, `lock_quarantine`, `lock_released`.'
           content:
             application/problem+json:
               schema:
@@ -13233,7 +13233,7 @@ paths:
   /openapi.json:
     get:
       operationId: getApiDocument
-      summary: This document.
+      summary: Describe this API as an OpenAPI 3.1 document.
       description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 

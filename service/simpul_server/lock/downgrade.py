@@ -11,6 +11,7 @@ from simpul_server.api.response_guarantees import LEASE
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     LeaseNotCovered,
+    LockLost,
     LockModeMismatch,
     LockNotHeld,
     LockQuarantine,
@@ -58,7 +59,7 @@ _TOKEN = 68_719_476_737
     memory=ENDING,
     needs=(Need("lock:use", "resource"),),
     upkeep_lane="locks",
-    errors=(LockNotHeld, TokenStale, LockModeMismatch, LockQuarantine, NoDelegation, LeaseNotCovered),
+    errors=(LockNotHeld, TokenStale, LockLost, LockModeMismatch, LockQuarantine, NoDelegation, LeaseNotCovered),
     refusal={"downgraded": False},
     examples=(
         Example(
