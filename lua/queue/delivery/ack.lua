@@ -10,6 +10,7 @@
 -- Replies:
 --   OK codes:text[]: for each message, OK or the code of its refusal, such as RECEIPT_EXPIRED. The list ends early after 200
 --     messages in a topic with jobs, or at the read budget. Call again with the remaining messages
+--   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): code for one message: its visibility timeout has passed, or it was nacked
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight
 
 -- Called when a consumer has finished its work on messages. The arguments id, delivery and generation are the parts of the

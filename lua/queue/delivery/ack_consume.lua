@@ -17,6 +17,7 @@
 -- Replies:
 --   OK codes:text[] messages[id:text receipt:text attempt record:bytes]: codes is as in queue.ack, and messages as in
 --     queue.consume. If the list of codes ends early, nothing is delivered
+--   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): code for one message: its visibility timeout has passed, or it was nacked
 -- Complexity: O(n log f) with n messages acknowledged and delivered, at most 1000 each, and f in flight; processes as many
 --   due messages as queue.consume
 

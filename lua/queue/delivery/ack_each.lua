@@ -10,6 +10,7 @@
 --   generation?+: generation of its delivery, empty = the current one
 -- Replies:
 --   OK served:text[]: for each request that was served, OK or the code of its refusal
+--   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): code for one message: its visibility timeout has passed, or it was nacked
 -- Complexity: the same as queue.ack, with n requests
 
 -- A node calls this script when it has several such requests for one topic, because one call costs less than many. The node
