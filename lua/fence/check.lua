@@ -12,7 +12,7 @@
 -- Complexity: O(1)
 -- Retry: read-only
 
--- Nodes call this to detect that Redis has lost data, or has the data of another cluster. lib/fence explains the fence, and
+-- The leader calls this to detect that Redis has lost data, or has the data of another cluster. lib/fence explains the fence, and
 -- lib/tokens the quarantine.
 local CounterLoss = require("lib.counter_loss")
 local Tokens = require("lib.tokens")

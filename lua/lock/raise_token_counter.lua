@@ -6,8 +6,8 @@
 -- Complexity: O(1)
 
 -- Nodes detect that Redis has gone back to older data by a token counter that is lower than one they have seen. But renewals
--- issue no tokens, so their loss would go unnoticed. An active node therefore calls this once a second (see
--- simpul_server/decisions/node/rollback.py).
+-- issue no tokens, so their loss would go unnoticed. An active node therefore calls this once a second, for one partition on each
+-- Redis primary (see simpul_server/decisions/node/rollback.py).
 local Fence = require("lib.fence")
 local Memory = require("lib.memory")
 

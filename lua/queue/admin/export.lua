@@ -20,7 +20,7 @@
 --   the list. Reads up to 1 MiB and one more message
 -- Retry: read-only
 
--- An export reads a queue while it is in use. Each part is one Redis key: `ready` is a list, and the others are sorted sets.
+-- An export may read a queue while it is in use. Each part is one Redis key: `ready` is a list, and the others are sorted sets.
 -- Consumers remove messages between pages, so an offset would skip some. The cursor is therefore the last member that was read,
 -- together with its score. In the list, a message's position serves as its score.
 --

@@ -12,7 +12,7 @@
 -- Replies:
 --   OK claimed_until:digits count more unexamined? letters[id:text delivered:bytes record:bytes reason:text traceback?:text
 --     journal?:bytes unresumable?:text child_topics?:text]: claimed_until is the end of the claim, ms since 1970.
---     count is the number of messages that the request has claimed, including in earlier calls.
+--     count is the number of messages that the request's first call claimed. A retry may return fewer letters.
 --     more = 1 if there are other dead letters, or 2 if there may be more among the ready messages.
 --     unexamined counts the given ids that the call did not reach.
 --     Letters are described in queue/lib/storage/record. reason is redrive for a message that was ready.

@@ -22,9 +22,9 @@
 -- id for each message's move. The sorted set `seen` remembers that id, so a repeated move is recognized even after the message
 -- has been consumed.
 --
--- KEYS.part has the Redis keys of each receiving queue: the subscriptions that the node knows, or else the topic's own queue.
--- If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one. A job's journal is the stored record
--- of its steps, signals and errors (see queue/lib/steps/journal_entry).
+-- `part+` in the header stands for the Redis keys of each receiving queue: the subscriptions that the node knows, or else the
+-- topic's own queue. If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one. A job's journal is
+-- the stored record of its steps, signals and errors (see queue/lib/steps/journal_entry).
 local Clock = require("lib.clock")
 local Ending = require("queue.lib.delivery.ending")
 local Chain = require("queue.lib.jobs.chain")

@@ -46,8 +46,8 @@ local generation = string.match(ARGV.fence, Fence.generation_pattern)
 local now_digits = Clock.now_digits()
 local reply = { OK }
 
--- The fast path is for a plain list: a topic without settings, message options or waiting consumers. There an acknowledgement
--- only deletes the message, which needs two Redis keys.
+-- The fast path is for a plain list: a topic that has had no settings, message options or waiting consumers (see
+-- queue/lib/storage/queue). There an acknowledgement only deletes the message, which needs two Redis keys.
 if not has_settings then
   local plain = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = now_digits }
   local acked = Delivery.acknowledge(plain, ARGV, FIRST.id, generation, reply)

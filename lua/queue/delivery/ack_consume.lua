@@ -61,9 +61,9 @@ elseif first_outcome then
   return Delivery.deliver_again(plain, first_outcome, codes_at + 1, KEYS.outcome, { OK, first_outcome[codes_at] })
 end
 
--- The fast path is for a plain list: a topic without settings, message options or waiting consumers. `due_at` is when the topic
--- next needs background work. It must be in the future, so that no such work is due now. It must also be no later than the new
--- deliveries' timeout, so that it needs no update.
+-- The fast path is for a plain list: a topic that has had no settings, message options or waiting consumers (see
+-- queue/lib/storage/queue). `due_at` is when the topic next needs background work. It must be in the future, so that no such work
+-- is due now. It must also be no later than the new deliveries' timeout, so that it needs no update.
 local due_at = tonumber(redis.call("ZSCORE", KEYS.due, KEYS.ready) or nil)
 local has_settings = packed_settings and packed_settings ~= Queue.plain_list_settings
 local is_plain = not has_settings and due_at and due_at > now_ms and due_at <= request.ends_at

@@ -45,7 +45,7 @@ local consumer_id = ARGV.consumer_id
 -- A topic with empty settings may have waiting consumers, and messages with attributes such as a priority. Checking for those
 -- needs all Redis keys of the queue, which were sent if KEYS.flow is there. KEYS.shared is sent only for a subscription.
 local has_empty_settings = packed_settings == Queue.empty_settings and KEYS.flow and not KEYS.shared
--- A plain list is a topic that has neither waiting consumers nor messages with attributes.
+-- A plain list is a topic that has had neither waiting consumers nor messages with attributes.
 local wants_one_plain = ARGV.max == "1"
   and (has_empty_settings or (packed_settings == Queue.plain_list_settings and consumer_id == ""))
 local is_new_request = wants_one_plain and (ARGV.fingerprint == "" or redis.call("EXISTS", KEYS.outcome) == 0)

@@ -9,10 +9,10 @@
 -- Complexity: O(n + p) with n ids, at most 1000, and p pages of their journals, within the read budget
 -- Retry: always safe
 
--- Called when memory is short. A job's journal is the stored record of its steps, signals and errors
--- (see queue/lib/steps/journal_entry). A job that has succeeded can do without it, and keeps its result. A saga is a job that
--- has cleanups (see queue.on_failure), together with its descendants. The read budget limits the bytes that one call reads
--- (see queue/lib/storage/read_budget).
+-- Called after an ack while memory is short, with the ids of the acknowledged messages. A job's journal is the stored record of
+-- its steps, signals and errors (see queue/lib/steps/journal_entry). A job that has succeeded can do without it, and keeps its
+-- result. A saga is a job that has cleanups (see queue.on_failure), together with its descendants. The read budget limits the
+-- bytes that one call reads (see queue/lib/storage/read_budget).
 local Memory = require("lib.memory")
 local Journal = require("queue.lib.steps.journal")
 local JournalPages = require("queue.lib.steps.journal_pages")

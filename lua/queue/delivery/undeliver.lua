@@ -9,7 +9,7 @@
 --   delivery+: attempt and time of its delivery
 --   generation+: generation of its delivery
 -- Replies:
---   OK undelivered: number of messages requeued
+--   OK undelivered: number of deliveries that were undone, including those of cancelled and expired messages
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight; examines 100 messages of each priority
 -- Retry: safe without a fingerprint, or with the same caller
 

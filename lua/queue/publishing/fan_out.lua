@@ -19,8 +19,8 @@
 --   TOPIC_FULL (from queue/lib/publishing/store): refused: the messages would exceed the queue's max_length
 -- Complexity: O(n s log m) with n messages, s subscriptions, and m messages of one; n s is at most 16000, and 2000 if s > 16
 
--- KEYS.part has the Redis keys of each receiving queue: the subscriptions that the node knows, or else the topic's own queue.
--- If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one.
+-- `part+` in the header stands for the Redis keys of each receiving queue: the subscriptions that the node knows, or else the
+-- topic's own queue. If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one.
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local FanOut = require("queue.lib.publishing.fan_out")

@@ -40,7 +40,7 @@ end
 
 -- A topic with no configured settings is in one of three states, which the value of the Redis key `settings` shows:
 -- * A new topic has no such key. Its first publish must register it in `due`, the partition's index of topics (see Queue.list).
--- * A plain list is registered, and has neither messages with options nor waiting consumers.
+-- * A plain list is registered, and has had neither messages with options nor waiting consumers.
 -- * A topic with empty settings may also have messages with options, and waiting consumers that a publish must wake.
 local is_new_topic = not packed_settings
 local is_plain_list = packed_settings == Queue.plain_list_settings

@@ -17,8 +17,8 @@
 -- finds due ticks with queue.due_schedules. It builds their messages, computes the following tick and calls this script. A
 -- schedule that has no following tick is deleted.
 --
--- KEYS.part has the Redis keys of each receiving queue: the subscriptions that the node knows, or else the topic's own queue.
--- If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one.
+-- `part+` in the header stands for the Redis keys of each receiving queue: the subscriptions that the node knows, or else the
+-- topic's own queue. If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one.
 local Clock = require("lib.clock")
 local Duty = require("lib.duty")
 local FanOut = require("queue.lib.publishing.fan_out")

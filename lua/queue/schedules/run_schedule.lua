@@ -14,8 +14,8 @@
 -- Called when a user triggers a schedule by hand. The node reads the schedule and builds the message. It calls this script even
 -- if the schedule is gone, because a retry must still get the result of its first call.
 --
--- KEYS.part has the Redis keys of each receiving queue: the subscriptions that the node knows, or else the topic's own queue.
--- If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one.
+-- `part+` in the header stands for the Redis keys of each receiving queue: the subscriptions that the node knows, or else the
+-- topic's own queue. If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one.
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
 local FanOut = require("queue.lib.publishing.fan_out")

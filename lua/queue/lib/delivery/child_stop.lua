@@ -18,8 +18,8 @@ end
 -- Cancels the child if it is unfinished. `undoes` means that the parent's work is being undone, and `supersedes` that the parent
 -- starts again from the beginning.
 --
--- A child that has already ended is marked with these flags, so that no redrive runs it. It then passes them on to its own
--- children through a wind-down. The marks in its job record ensure that this happens only once.
+-- A child that has ended is marked with these flags if it is dead or has children, so that no redrive runs it or its descendants.
+-- It passes the flags on to its own children through a wind-down. The marks in its job record ensure that this happens only once.
 function ChildStop.stop(queue, id, undoes, supersedes)
   local state, job = Children.state_of_child(queue, id)
   if state == "unfinished" then

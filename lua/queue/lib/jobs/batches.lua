@@ -55,8 +55,8 @@ function Batches.count_member(queue, member, failed)
   Batches.save(queue, member.batch, batch)
 end
 
--- Keeps an ended child pending in its batch until it has settled, which means that its own children and cleanups have ended too
--- (see Chain.is_unsettled). Returns false if its count in this batch was already deferred.
+-- Keeps an ended child pending in its batch until it has settled, which means that its own children and its awaited cleanups have
+-- ended too (see Chain.is_unsettled). Returns false if its count in this batch was already deferred.
 --
 -- After `check_in_ms`, a node checks whether the parent should go on waiting (simpul_server/duties/child_waits.py).
 function Batches.defer_count(queue, id, member, failed, check_in_ms)

@@ -1,8 +1,9 @@
 -- Decides whether a redrive may run a dead job again, and with which journal.
 --
 -- A redriven job normally resumes, and skips the steps in its journal. That is wrong if those steps have since been undone, for
--- example by its cleanups. Such a job needs a restart, which discards the journal. The old run is then "superseded": its dead
--- children and cleanups must never be redriven, because they would interfere with the new run.
+-- example by its cleanups. Such a job needs a restart, which discards the journal. If the job or one of its ancestors has
+-- cleanups, the old run is then "superseded": its dead children and cleanups must never be redriven, because they would interfere
+-- with the new run.
 --
 -- In this file, `job` is a job record (see queue/lib/storage/job_record) and `journal` is the text of a journal.
 local CleanupEntry = require("queue.lib.jobs.cleanup_entry")

@@ -21,8 +21,8 @@
 --   cleanup_of            for a cleanup: the id of the job that released it
 --   is_awaited            for a cleanup: the parent of the job that released it waits for it
 --   is_undone             an ancestor was undone, restarted or rerun, so a redrive must not run this job
---   is_superseded         an ancestor was restarted, so a redrive must not run this job. A child with this flag has already
---                         passed it on to its descendants
+--   is_superseded         the job belongs to the old run of a restarted job, as a descendant or a cleanup. A redrive must not run
+--                         it. Unlike is_undone, this flag also reaches cleanups. A child that has it has begun to pass it on
 --   has_dead_descendants  a descendant or a cleanup of the job may be dead. The job is kept as long as a dead letter, so
 --                         that a later wind-down can find them through it
 --

@@ -20,8 +20,8 @@
 -- how many are pending and has the parent woken when none is left (see queue/lib/steps/children). A child's id is made of the
 -- stem, a prefix that all children of the step share, and the child's index.
 --
--- A job has settled when it has ended, and so have its children and the cleanups that undo it (see queue/lib/jobs/wind_down).
--- The read budget limits the bytes that one call reads (see queue/lib/storage/read_budget).
+-- A child has settled when it has ended, it no longer waits for its own children, and no cleanup that its parent awaits is active
+-- (see queue/lib/jobs/wind_down). The read budget limits the bytes that one call reads (see queue/lib/storage/read_budget).
 local Memory = require("lib.memory")
 local Limits = require("limits")
 local Batches = require("queue.lib.jobs.batches")

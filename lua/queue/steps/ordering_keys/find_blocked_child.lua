@@ -8,13 +8,14 @@
 -- Replies:
 --   OK next id?:text key?:text holder?:text slots? is_overdue?: next is the offset of the next page, 0 = none. id and key are
 --     the child and its ordering key. holder is the job that holds the ordering key, and slots counts its used slots.
---     is_overdue = 1 if the children have been awaited long enough to suspect a deadlock
+--     is_overdue = 1 if the children have been awaited for a minute
 -- Complexity: O(n) with n children, at most 1000
 -- Retry: read-only
 
 -- Used to detect a deadlock. By default, a parent job keeps its ordering key while it waits for children, so a descendant that
--- needs the same ordering key may never start. This script finds a candidate, and the node checks whether `holder` is its
--- ancestor.
+-- needs the same ordering key may never start. This script finds such a child, and the node reports it if the wait is overdue. If
+-- the child runs for a cleanup, the node may also end the wait for that cleanup (see
+-- simpul_server/queue/steps/cleanup_deadlocks.py).
 --
 -- A child's id is made of the stem, a prefix that all children of the step share, and the child's index.
 local Clock = require("lib.clock")

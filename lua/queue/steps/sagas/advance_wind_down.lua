@@ -13,8 +13,9 @@
 -- Complexity: O(s log m) with s steps that have children, at most 1000, and m messages of the topic
 -- Retry: always safe
 
--- A wind-down cancels and awaits the children of a job that has ended, before that job's cleanups run
--- (see queue/lib/jobs/wind_down). A child has settled when it has ended, and so have its own children and cleanups.
+-- A wind-down cancels and awaits the children of a job that has ended, before that job's cleanups run (see
+-- queue/lib/jobs/wind_down). A child has settled when it has ended, its own wind-down is over, and no cleanup that its parent
+-- awaits is active.
 --
 -- The children may be in other partitions. So the partition owner, the node that runs the background tasks, checks them with
 -- queue.stop_children in their queues, and then calls this script in the parent's queue with what it has found.

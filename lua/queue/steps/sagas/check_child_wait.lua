@@ -9,9 +9,9 @@
 -- Complexity: O(p) with p copies of the parent
 -- Retry: always safe
 
--- A job has settled when it has ended, and so have its children and the cleanups that undo it (see queue/lib/jobs/wind_down). A
--- parent normally waits for that. The partition owner calls this script when such a wait begins, and then once a minute, to
--- warn of a long wait and to apply the parents' setting saga_wait.
+-- A child has settled when it has ended, it no longer waits for its own children, and no cleanup that its parent awaits is active
+-- (see queue/lib/jobs/wind_down). A parent normally waits for that. The partition owner calls this script when such a wait
+-- begins, and then once a minute, to warn of a long wait and to apply the parents' setting saga_wait.
 local Memory = require("lib.memory")
 local Batches = require("queue.lib.jobs.batches")
 local WindDown = require("queue.lib.jobs.wind_down")

@@ -9,8 +9,9 @@
 -- Complexity: O(1)
 -- Retry: read-only
 
--- saga_wait says whether a parent job waits for the cleanups of its children (see queue/lib/jobs/wind_down). The children may
--- be in another partition, where scripts cannot read the parent's settings. So the node reads the setting here at each check.
+-- saga_wait says whether a parent job waits for the cleanups of its children, and whether its own cleanups wait for its cancelled
+-- children (see queue/lib/jobs/wind_down). The children may be in another partition, where scripts cannot read the parent's
+-- settings. So the node reads the setting here at each check.
 local Children = require("queue.lib.steps.children")
 local Queue = require("queue.lib.storage.queue")
 

@@ -8,8 +8,8 @@
 -- Complexity: O(log m) with m messages of the topic
 -- Retry: always safe
 
--- Called when the partition owner finds that the parent's queue has saga_wait = never. A job has settled when it has ended, and
--- so have its children and the cleanups that undo it (see queue/lib/jobs/wind_down).
+-- Called when the partition owner finds that the parent's queue has saga_wait = never. A child has settled when it has ended, it
+-- no longer waits for its own children, and no cleanup that its parent awaits is active (see queue/lib/jobs/wind_down).
 local Memory = require("lib.memory")
 local Batches = require("queue.lib.jobs.batches")
 local Queue = require("queue.lib.storage.queue")

@@ -9,9 +9,9 @@
 -- Complexity: O(log m) with m messages of the topic
 -- Retry: always safe
 
--- Called to break a deadlock, in which the cleanup may itself be waiting for the parent (see queue.check_cleanup_wait). A
--- cleanup is a message that a job stores with queue.on_failure, and that is released into the queue if the job fails. The
--- cleanup is not cancelled.
+-- Called to break a proven or suspected deadlock, in which the cleanup itself waits for the parent (see
+-- queue.check_cleanup_wait). A cleanup is a message that a job stores with queue.on_failure, and that is released into the queue
+-- if the job fails. The cleanup is not cancelled.
 local Memory = require("lib.memory")
 local Batches = require("queue.lib.jobs.batches")
 local JobRecord = require("queue.lib.storage.job_record")

@@ -26,9 +26,9 @@
 -- (see queue/lib/jobs/wind_down). The partition owner calls this script in the children's queue, and stores the result with
 -- queue.advance_wind_down in the parent's queue.
 --
--- A child has settled when it has ended, and so have its own children and cleanups. A child's id is made of the stem, a prefix
--- that all children of the step share, and the child's index. The read budget limits the bytes that one call reads
--- (see queue/lib/storage/read_budget).
+-- A child has settled when it has ended, its own wind-down is over, and no cleanup that its parent awaits is active. A child's id
+-- is made of the stem, a prefix that all children of the step share, and the child's index. The read budget limits the bytes that
+-- one call reads (see queue/lib/storage/read_budget).
 local Memory = require("lib.memory")
 local Limits = require("limits")
 local ChildStop = require("queue.lib.delivery.child_stop")
