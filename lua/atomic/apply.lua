@@ -6,7 +6,7 @@
 --     flow in the group queue). A cache key has its entry, and for a write also `names` and one key for each tag
 -- ARGV:
 --   proven=0: generation in whose quarantine the holds may be checked (see is_proven in lib/tokens)
---   reserves?: as in queue.publish
+--   reserves?: 1 = reserve memory for the messages, as in queue.publish
 --   operation+: a text that parse_operation reads. No message and no cache key may appear twice
 --   payload+: a message's payload, a cache value or an ack's result, as opaque bytes; empty for other operations
 -- Replies:
@@ -253,8 +253,10 @@ for _, topic in ipairs(topics) do
     Ending.end_message(queue, operation.id, "done", key, operation.payload)
   end
   for _, operation in ipairs(topic.publishes) do
+    -- Register the topic in the partition's index of topics, if it is new.
     Queue.list(queue)
     if operation.message.has_options then
+      -- From now on, scripts must not take the fast paths that ignore the options of messages.
       Queue.mark_special(queue)
     end
   end

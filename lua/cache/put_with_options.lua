@@ -23,7 +23,7 @@
 --   KEY_ABSENT: keep_ttl is set without ttl_ms, and there is no fresh value
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each
 
--- Handles every single put that cache.put cannot. Its main use is to complete a fill: a caller got a lease from
+-- Stores one value in the cases that cache.put does not handle. Its main use is to complete a fill: a caller got a lease from
 -- cache.get_or_lease, has computed the value, and now stores it (see cache/lib/fill_lease). If the cache key was invalidated
 -- meanwhile, the value may be out of date, and is refused.
 --

@@ -65,8 +65,8 @@ if ARGV.fingerprint ~= "" then
 end
 
 -- The fast paths grant free locks to a plain request, or refuse it if the first lock has a plain hold. They come first because
--- the build defines a module's functions where they are first needed, and defining the general path's costs more than a fast
--- path.
+-- the build defines a module's functions where they are first needed, and defining those of the general path takes longer than a
+-- whole fast path.
 local highest, ttl_ms = ARGV.highest_token, ARGV.ttl_ms
 local may_grant = PlainGrant.may_grant(counter, highest)
 local is_plain = may_grant and not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"

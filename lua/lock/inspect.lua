@@ -30,7 +30,8 @@ if late then
 end
 
 -- The fast path: the lock is free or has an exclusive hold without options, nobody waits, and Redis cannot have lost a hold.
--- `tonumber` rules out a quarantine (see lib/tokens), and the absence of ended_holds an eviction (see lock/lib/eviction_guard).
+-- `tonumber` rules out a quarantine (see lib/tokens). The absence of ended_holds rules out a detected eviction (see
+-- lock/lib/eviction_guard).
 local token, holder = string.match(hold or "", Hold.plain_holder_pattern)
 if (token or not hold) and tonumber(counter or nil) and redis.call("EXISTS", KEYS.waiters, KEYS.ended_holds) == 0 then
   if not token then

@@ -1,6 +1,6 @@
 --- lock.release: end one owner's holds on locks of a partition, and give each lock to the next request in the queue.
--- Promises: only this owner's holds end, and all in one step. If tokens are given, they must match, and a token from before an
---   upgrade does. The request that has waited longest is next, and its node is notified.
+-- Promises: only this owner's holds end, and all in one step. If tokens are given, they must match. A token from before an
+--   upgrade also matches. The request that has waited longest is next, and its node is notified.
 -- KEYS: fence wait_queue lock_events outcome? locks
 -- ARGV:
 --   owner: owner whose holds end
@@ -73,7 +73,7 @@ if is_single and not hold then
 end
 
 -- The fast paths release one plain hold, or several that nobody waits for. They come first because the build defines a module's
--- functions where they are first needed, and defining the general path's costs more than a fast path.
+-- functions where they are first needed, and defining those of the general path takes longer than a whole fast path.
 local token, ttl_ms, holder = string.match(hold or "", Hold.plain_pattern)
 if holder == owner then
   local has_nobody_to_notify = redis.call("EXISTS", KEYS.waiters, KEYS.lock_events) == 0

@@ -12,7 +12,7 @@
 --   OK (from lock/lib/grant): all leases are renewed. The reply has each hold's token and lease
 --   LOCK_HOLD_EXCEEDED left_ms codes:text[]: nothing was renewed, because one hold's remaining hold time is below the minimum
 --     lease. `codes` has, for each hold, OK or the reason why it cannot be renewed
---   LOCK_LOST codes:text[]: the usual refusal. Nothing was renewed, because one of the holds has ended. `codes` is as above
+--   LOCK_LOST codes:text[]: nothing was renewed, because one of the holds has ended. `codes` is as above
 --   LOCK_QUARANTINE left_ms: Redis lost data, so it may show a hold that has ended, or lack one that is valid
 -- Complexity: O(n log h) with n locks, at most 16, and h shared holders
 local Clock = require("lib.clock")

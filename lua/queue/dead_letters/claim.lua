@@ -5,7 +5,7 @@
 -- ARGV:
 --   claim_ms: duration of the claim, ms
 --   which: dead = dead letters of this topic; sent = those that another topic sent here; all = both
---   max: maximum number of messages, at most 100. Jobs that cannot resume count towards the 100, but not towards max
+--   max: without ids, how many messages to claim, not counting jobs that cannot resume. A call claims at most 100 in all
 --   offset=0: number of dead letters to skip when no ids are given
 --   restart?: 1 = jobs will start over, so the reply leaves out their journals
 --   id?+: id of a message, empty = take the first dead letters
@@ -16,7 +16,8 @@
 --     more = 1 if there are other dead letters, or 2 if there may be more among the ready messages.
 --     unexamined counts the given ids that the call did not reach.
 --     Letters are described in queue/lib/storage/record. reason is redrive for a message that was ready.
---     Unless `which` is dead, the job resumes with journal, or unresumable says why it cannot (see queue/lib/jobs/redrive).
+--     If `which` is dead, journal is the job's unchanged journal. Otherwise the call is a redrive: journal is the one with
+--     which the job resumes, or unresumable says why it cannot (see queue/lib/jobs/redrive).
 --     child_topics is as in queue.kick
 -- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/storage/read_budget
 -- Retry: safe with the same request id; a retry claims what is left of the same messages
@@ -66,7 +67,8 @@ local function select_letters()
   return page, may_have_ready and maybe_more_ready or more_dead
 end
 
--- Builds the outcome, which is stored so that a retry of the request claims the same messages.
+-- Builds the outcome, which is stored so that a retry of the request claims the same messages. The retry skips a message that was
+-- published after first_claimed_at, because that is a new message with a reused id.
 local function new_outcome(selection, more)
   local ids = {}
   for number, letter in ipairs(selection.letters) do
@@ -102,10 +104,12 @@ else
 end
 local letters = selection.letters
 
--- Write the claims.
+-- If the ready list was searched, drop the ids with tombstones that the search passed, so that the next search gets further.
 if selection.ready_head then
   ReadyHead.drop_leaving(queue, selection.ready_head)
 end
+
+-- Write the claims.
 local claimed_until = string.format("%.0f", now_ms + ARGV.claim_ms)
 local has_ready = false
 for number, letter in ipairs(letters) do

@@ -19,6 +19,7 @@ local Delivery = require("queue.lib.delivery.delivery")
 local EachRequest = require("queue.lib.delivery.each_request")
 local Receipt = require("queue.lib.delivery.receipt")
 
+-- A table of the queue's Redis keys. EachRequest.open adds the settings and the time to it.
 local queue = KEYS.queue
 local reply = { OK }
 local refusal, outcomes = EachRequest.open(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)

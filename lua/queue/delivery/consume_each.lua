@@ -20,6 +20,7 @@ local ProcessDue = require("queue.lib.delivery.process_due")
 local Receipt = require("queue.lib.delivery.receipt")
 local Take = require("queue.lib.delivery.take")
 
+-- A table of the queue's Redis keys. EachRequest.open adds the settings and the time to it.
 local queue = KEYS.queue
 local reply = { OK }
 local refusal, outcomes = EachRequest.open(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)

@@ -11,13 +11,14 @@
 -- Replies:
 --   OK undelivered: number of deliveries that were undone, including those of cancelled and expired messages
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight; examines 100 messages of each priority
--- Retry: safe without a fingerprint, or with the same caller
+-- Retry: safe without a fingerprint (the hash of a consume request with a request id), or with the same caller
 
 -- Called when a consumer disconnects before it gets its response, or returns messages that it has fetched but not started.
 -- Without this call, the messages would stay hidden until their visibility timeout, and would lose an attempt.
 --
 -- Several consumers can return messages in any order. To restore the queue's order, each message has a sort time: the time in
--- microseconds at which it was first delivered. The table field `place` holds that time.
+-- microseconds at which it was first delivered. Record.first_taken_us reads it, and the tables below have it as `place`. A call
+-- looks past at most 100 messages of each priority that were requeued earlier. If there are more, the order is only approximate.
 local Memory = require("lib.memory")
 local Limits = require("limits")
 local ConsumeOutcome = require("queue.lib.delivery.consume_outcome")
@@ -39,6 +40,8 @@ if refusal then
 end
 local messages, now_ms = queue.messages, queue.now_ms
 local scan_max = 100
+-- A requeue must also work when Redis is full. This call makes a write without effect, for which any Redis key without a TTL will
+-- do.
 Memory.ignore_maxmemory(queue.due)
 
 -- The fingerprint and the stored outcome are those of the consume request. Its retries may have received the same deliveries,
@@ -96,8 +99,11 @@ local function put_back_in_order(returned, priority)
   if #earlier > 0 and priority == 0 then
     redis.call("LPOP", queue.ready, #earlier)
   elseif #earlier > 0 then
+    -- The list never exceeds scan_max. math.min only makes it evident that unpack gets a bounded number of values.
     redis.call("ZREM", queue.urgent, unpack(earlier, 1, math.min(#earlier, scan_max)))
   end
+  -- The argument `true` pushes an id onto the head. The id of a removed message is pushed back too, because its tombstone
+  -- remains.
   local at = #returned
   for other = #earlier, 1, -1 do
     local delivered = redis.call("HGET", messages, Record.delivery_field .. earlier[other])

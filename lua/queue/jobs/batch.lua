@@ -11,7 +11,7 @@
 --   batch: id, delay_ms and data of each message, packed
 --   options?: as in queue.publish
 --   closes?: 1 = the last message is the final message, and has headers; empty = the batch stays open
---   reserves?: as in queue.publish
+--   reserves?: 1 = reserve memory for the messages, as in queue.publish
 --   stem?: for a batch with a chosen id, a random text that distinguishes it from earlier batches of that id
 --   digest?: with a stem, an opaque text that the opening call stores for queue.find_batch
 --   offset=0: with a stem, the position of this call's first message in the batch, from 0
@@ -109,6 +109,7 @@ end
 
 -- Make room. Dropping old messages may end members of this batch, so the batch is read again afterwards.
 queue.reserves = ARGV.reserves == "1"
+-- Register the topic in the partition's index of topics, if it is new.
 Queue.list(queue)
 Queue.mark_jobs(queue)
 Store.drop_oldest(queue, excess)

@@ -5,8 +5,8 @@
 -- ARGV:
 --   batch: id, delay_ms and data of each message, packed, as in queue.publish
 --   options: as in queue.publish. A coalescing message also has its group and max_delay_ms, where 0 = do not postpone
---   reserves?: as in queue.publish
---   lender?: as in queue.fan_out
+--   reserves?: 1 = reserve memory for the messages, as in queue.publish
+--   lender?: id of a waiting job that lends its room in a full topic, as in queue.fan_out
 -- Replies:
 --   OK messages[id:text stored]: for each message, the id under which it is stored. stored is 2 if it replaced the content of
 --     an earlier message with that id, and otherwise as in queue.publish

@@ -11,7 +11,7 @@
 --   options?: as in queue.publish
 --   is_fresh?: 1 = the caller read the subscriptions after the publish began, so newer and removed ones are skipped;
 --     empty = the caller must name exactly the current subscriptions
---   reserves?: as in queue.publish
+--   reserves?: 1 = reserve memory for the messages, as in queue.publish
 --   lender?: id of a job that waits for the publisher, and lends it room in a full topic (see queue/lib/publishing/lent_room)
 -- Replies:
 --   OK stored[]: for each message, 1 if any queue stored it. Otherwise its id is a duplicate, and the value is as in

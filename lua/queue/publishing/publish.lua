@@ -133,6 +133,7 @@ local refusal, excess = Store.admit(queue, count, id_of, present)
 if refusal then
   return refusal
 end
+-- Register the topic in the partition's index of topics, if it is new.
 Queue.list(queue)
 if ARGV.options ~= "" then
   Queue.mark_special(queue) -- the topic is no longer a plain list

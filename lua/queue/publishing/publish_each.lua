@@ -1,9 +1,9 @@
 --- queue.publish_each: serve several requests that each publish one message to a topic.
 -- Promises: the effect is that of calling queue.publish for each request in order. If any request is a retry, would be refused
---   or would drop a message, none is served (see queue/lib/delivery/each_request).
+--   or would drop a message, or if the topic has subscriptions, none is served (see queue/lib/delivery/each_request).
 -- KEYS: fence queue outcome+
 -- ARGV:
---   reserves?: as in queue.publish
+--   reserves?: 1 = reserve memory for the messages, as in queue.publish
 --   fingerprints?: number:fingerprint of each request with a request id, separated by spaces
 --   keep_ms: how long their outcomes are kept, ms
 --   id+: id of a message
@@ -11,7 +11,7 @@
 --   data+: its payload, opaque bytes
 --   options?+: as in queue.publish
 -- Replies:
---   OK served[]: for each request that was served, `stored` as in queue.publish
+--   OK served[]: for each request that was served, 1 if its message was stored, or a duplicate's value as in queue.publish
 -- Complexity: O(n log m) with n requests, at most 1000, and m messages that are delayed or have attributes
 
 -- A node calls this script when it has several such requests for one topic, because one call costs less than many. The node
@@ -23,6 +23,7 @@ local Store = require("queue.lib.publishing.store")
 local Message = require("queue.lib.storage.message")
 local Queue = require("queue.lib.storage.queue")
 
+-- A table of the queue's Redis keys. EachRequest.open adds the settings and the time to it.
 local queue = KEYS.queue
 local args_per_request = 4
 local count = (#ARGV - FIRST.id + 1) / args_per_request
@@ -40,15 +41,18 @@ for offset = 0, #ARGV - FIRST.id, args_per_request do
 end
 local now_digits = is_plain and string.format("%.0f", queue.now_ms)
 if is_plain and Store.plainly(queue.messages, queue.ready, now_digits, ARGV, FIRST.id, args_per_request, queue.reserves) then
+  -- Register the topic in the partition's index of topics, if it is new.
   Queue.list(queue)
   for number = 1, count do
     reply[number + 1] = 1
   end
 else
+  -- Check for room. The last argument collects the ids that already exist, which only a script that drops messages needs.
   local _, excess = Store.admit(queue, count, function(number)
     return ARGV[FIRST.id + args_per_request * (number - 1)]
   end, {})
-  -- `excess` is the number of old messages to drop, or nil after a refusal. Unless it is 0, no request is served.
+  -- `excess` is the number of old messages to drop, or nil after a refusal. Unless it is 0, no request is served. A topic with
+  -- subscriptions needs queue.fan_out.
   if excess ~= 0 or queue.config.subscriptions then
     return reply
   end
@@ -57,6 +61,7 @@ else
     local offset = args_per_request * (number - 1)
     local id, delay_ms, data, options = unpack(ARGV, FIRST.id + offset, FIRST.options + offset)
     if options ~= "" then
+      -- From now on, scripts must not take the fast paths that ignore the options of messages.
       Queue.mark_special(queue)
     end
     local is_stored = Store.message(queue, id, delay_ms, data, Options.named(Options.decode(options)[1]), number) == 1
@@ -66,6 +71,7 @@ end
 for number = 1, count do
   EachRequest.keep_own_outcome(outcomes[number], ARGV.keep_ms, reply[number + 1])
 end
+-- When a consumer begins to wait, it stores empty settings if the topic has none. So without settings, nobody waits.
 if queue.packed_settings then
   WaitingConsumers.wake(queue)
 end

@@ -10,13 +10,16 @@
 -- Complexity: O(log s + n) with s schedules of the partition and n in the reply
 -- Retry: read-only
 
+-- To list upcoming schedules, a node calls this script in each partition and merges the replies.
+--
 -- The sorted set `timetable` scores each schedule by its next tick, the time at which it next publishes. A paused schedule has
 -- the score +inf.
 local Limits = require("limits")
 local Due = require("queue.lib.storage.due")
 
 local limit, count, reply = math.min(ARGV.limit, Limits.schedules_max), 0, { OK }
--- Read one more than `limit`, because one member may be Due.next_check_member, which is not a schedule.
+-- ZRANGE includes both ends, so this reads limit + 1 members. One of them may be Due.next_check_member, which is not a schedule:
+-- it records when a node next checks for due schedules.
 local planned = redis.call("ZRANGE", KEYS.timetable, 0, limit, "WITHSCORES")
 for at = 1, #planned, 2 do
   local member, next_at = planned[at], planned[at + 1]

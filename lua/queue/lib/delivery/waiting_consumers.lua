@@ -25,8 +25,8 @@ function WaitingConsumers.kept_for_woken(queue)
 end
 
 -- Returns whether a consumer may simply pop the list `ready` of a queue without settings. The head of the list must be the next
--- message, so there must be no priorities or removed messages. The consumer must also have been woken or, if it does not wait
--- itself, find nobody waiting.
+-- message, so there must be no priorities or removed messages. A waiting consumer must also have been woken. Any other consumer
+-- may pop only if nobody waits.
 function WaitingConsumers.may_take_head(waiting_consumers, urgent, removed, consumer_id, now_ms)
   if consumer_id == "" then
     return redis.call("EXISTS", waiting_consumers, urgent, removed) == 0

@@ -1,4 +1,4 @@
--- Counts the jobs of a batch as they end, and starts the batch's follow-up message after the last one (see queue.batch).
+-- Counts the jobs of a batch as they end, and starts the batch's final message after the last one (see queue.batch).
 --
 -- The children of a step also form a batch (see queue/lib/steps/children). Their last end schedules a check that wakes the
 -- parent.
@@ -13,20 +13,20 @@ local Record = require("queue.lib.storage.record")
 
 local Batches = {}
 
--- Writes a batch. If the batch is closed and all its jobs have ended, this also releases the follow-up message. That happens only
+-- Writes a batch. If the batch is closed and all its jobs have ended, this also releases the final message. That happens only
 -- once, because a closed batch accepts no more jobs and each job is counted once.
 function Batches.save(queue, name, batch)
   local messages = queue.messages
   local field = Record.batch_field .. name
-  local id = batch.then_id -- the follow-up message
+  local id = batch.then_id -- the final message
   redis.call("HSET", messages, field, cmsgpack.pack(batch))
   if not id or batch.pending > 0 then
     return
   end
   redis.call("ZADD", queue.expiring, queue.now_ms + Limits.batch_known_ms, field)
   Due.process_by(queue, queue.now_ms + Limits.batch_known_ms)
-  -- The follow-up waits in `ordering_queue`, with the batch's field name as its ordering key. If it is not there, it was removed,
-  -- and its id may now belong to another message.
+  -- The final message waits in `ordering_queue`, with the batch's field name as its ordering key. If it is not there, it was
+  -- removed, and its id may now belong to another message.
   local member = Record.ordering_member(field, 0, id)
   if redis.call("ZREM", queue.ordering_queue, member) == 1 then
     local record = Headers.with_batch_counts(ReadBudget.read_record(queue, id), batch.total, batch.failed)
@@ -78,7 +78,7 @@ function Batches.count_deferred(queue, id)
   end
 end
 
--- Makes a job's deferred count if the job has now settled. Call this after Chain.advance.
+-- Counts a job's end in its batch, if that was deferred and the job has now settled. Call this after Chain.advance.
 function Batches.count_if_settled(queue, id)
   if not Chain.is_unsettled(queue.messages, id) then
     Batches.count_deferred(queue, id)

@@ -48,7 +48,8 @@ function Children.state_of_child(queue, id)
   return redis.call("ZSCORE", queue.dead, id) and "dead" or "unfinished", job
 end
 
--- Deletes the note that this job holds the ordering key while it awaits children. Call this when the job stops doing either.
+-- Deletes the note that this job holds the ordering key while it awaits children. Call this when the job frees the ordering key,
+-- or awaits no more children.
 function Children.forget_key_holder(queue, id, key)
   if redis.call("HGET", queue.messages, Record.key_holder_field .. key) == id then
     redis.call("HDEL", queue.messages, Record.key_holder_field .. key)

@@ -8,22 +8,24 @@
 --   has_stream            the job has emitted output (see queue.emit). Older scripts ignore this flag, and preserve it
 --   lacks_output          the job ran before it was moved here without its stream, so its new stream begins with a gap
 --   group                 the job's coalescing group (see queue/lib/publishing/coalescing)
---   batch, stem           the name of the job's batch, and a value that distinguishes it from earlier batches of that name
+--   batch, stem           the name of the job's batch, and a value that distinguishes it from earlier batches of that name.
+--                         This value is not the stem with which the ids of children begin
 --   is_counted            the job's end has been reported to its batch
 -- For parent and child jobs (see queue/lib/steps/children):
---   children              a set with the name of a check for each step that awaits children (see queue/lib/steps/child_checks)
+--   children              the set of steps that still await children, each named by its check (see queue/lib/steps/child_checks).
+--                         An empty set still shows that the job has had children
 --   lent_to               the id of the last message that borrowed this job's room in a full topic
 --   own_keep_ms           a child's requested keep_ms, which applies once its parent no longer needs it
 -- For sagas, which are jobs with cleanups and their descendants (see queue/lib/jobs/cleanup and queue/lib/jobs/wind_down):
 --   has_cleanups          the job's journal may hold cleanups
 --   had_cleanups          the job had cleanups before it was restarted, so queue.rerun skips it
 --   in_saga               the job's parent was in a saga. A job with cleanups is in a saga even without this flag
---   cleanup_of            for a cleanup: the id of the job that released it
---   is_awaited            for a cleanup: the parent of the job that released it waits for it
---   is_undone             an ancestor was undone, restarted or rerun, so a redrive must not run this job
+--   cleanup_of            for a cleanup: the id of the failed job whose work it undoes
+--   is_awaited            for a cleanup: the failed job's parent waits for this cleanup
+--   is_undone             an ancestor's work was discarded by its cleanups, a restart or a rerun, so a redrive must not run this job
 --   is_superseded         the job belongs to the old run of a restarted job, as a descendant or a cleanup. A redrive must not run
 --                         it. Unlike is_undone, this flag also reaches cleanups. A child that has it has begun to pass it on
---   has_dead_descendants  a descendant or a cleanup of the job may be dead. The job is kept as long as a dead letter, so
+--   has_dead_descendants  a descendant or a cleanup of the job may be dead. The job is kept for at least dead_retention_ms, so
 --                         that a later wind-down can find them through it
 --
 -- The functions that update a record take the table `job` from JobRecord.read. They change that table and write it to Redis.
@@ -171,7 +173,8 @@ function JobRecord.mark_has_cleanups(messages, id, job)
   save_job(messages, id, job)
 end
 
--- Restores the saga fields of a message that was imported, or moved here from another topic.
+-- Restores the saga fields of a message that was imported, or moved here from another topic. If its journal has steps with
+-- children, the job gets at least an empty set `children`, so that a wind-down reads that journal.
 function JobRecord.restore_saga_marks(messages, id, job, cleanup_of, has_cleanups, has_children)
   job.cleanup_of, job.has_cleanups, job.children = cleanup_of, has_cleanups or nil, job.children or has_children and {} or nil
   save_job(messages, id, job)

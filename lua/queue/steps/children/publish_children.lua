@@ -12,9 +12,9 @@
 --   pending_max: how many children may be unfinished afterwards
 --   batch: packed list with id, delay_ms and data of each message. The ids are ignored
 --   options?: as in queue.publish
---   reserves?: as in queue.publish
+--   reserves?: 1 = reserve memory for the messages, as in queue.publish
 --   in_saga?: 1 = the parent or one of its ancestors has cleanups (see queue.on_failure)
---   lender?: as in queue.fan_out
+--   lender?: id of a waiting job that lends its room in a full topic, as in queue.fan_out
 -- Replies:
 --   OK published pending stored: the numbers of children that are published so far, are unfinished, and were stored by this
 --     call
@@ -43,22 +43,28 @@ elseif queue.config.subscriptions then
   return { FIELD_INVALID, "children_topic" }
 end
 local stem, messages = ARGV.stem, cmsgpack.unpack(ARGV.batch)
+-- `batch` is the stored record of all the step's children, whereas ARGV.batch has this call's messages. If the record was lost,
+-- as when the topic was deleted, ARGV.published keeps earlier children from being published again.
 local batch = Children.read(queue, stem, ARGV.published)
 -- `repeated` is how many of this call's messages are already published. It is negative if earlier children are still missing.
 local repeated = batch.positions - ARGV.offset
 local count = math.min(#messages / MessageList.stride - repeated, ARGV.count - batch.positions, ARGV.pending_max - batch.pending)
 if queue.config.max_length then
-  -- Publish only as many children as fit. But if none is pending, try one anyway, and let the topic's `overflow` setting
-  -- decide. Otherwise a topic that is always full would starve the parent.
+  -- Publish only as many children as fit. But if none is pending, `1 - batch.pending` is 1, so try one anyway, and let the
+  -- topic's `overflow` setting decide. Otherwise a topic that is always full would starve the parent.
   count = math.min(count, math.max(queue.config.max_length - Queue.length(queue), 1 - batch.pending))
 end
 if repeated < 0 or count <= 0 then
   return { OK, batch.positions, batch.pending, 0 }
 end
-local function id_of(number)
-  return Children.child_id(stem, batch.positions + number - 1)
+-- Returns the id of the n-th child that this call publishes, from 1. Messages that are already published do not count.
+local function id_of(nth)
+  return Children.child_id(stem, batch.positions + nth - 1)
 end
 
+-- A topic that is full of waiting parents could never drain, so a child may borrow the room of a job that waits for it (see
+-- queue/lib/publishing/lent_room). ARGV.lender can name an ancestor above the parent. The parent itself lends its room if it is
+-- in this topic.
 if ARGV.lender ~= "" then
   LentRoom.allow_borrowing(queue, ARGV.lender)
 end
@@ -73,6 +79,7 @@ if refusal then
 end
 
 queue.reserves = ARGV.reserves == "1"
+-- This first save also registers the topic, which must happen before a job is stored in it. The second one stores the new counts.
 Children.save(queue, batch, stem, ARGV.topic_name, ARGV.parent)
 Store.drop_oldest(queue, excess)
 local options, pending_before = Options.decode(ARGV.options), batch.pending

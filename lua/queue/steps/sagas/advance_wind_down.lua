@@ -15,7 +15,10 @@
 
 -- A wind-down cancels and awaits the children of a job that has ended, before that job's cleanups run (see
 -- queue/lib/jobs/wind_down). A child has settled when it has ended, its own wind-down is over, and no cleanup that its parent
--- awaits is active.
+-- awaits is active. With the setting saga_wait = never, every child counts as settled once it has been asked to stop.
+--
+-- By default, a wind-down keeps its job's slot of the ordering key, so that the cleanups run before the next message with that
+-- ordering key. A slot is the right of one such message to be delivered.
 --
 -- The children may be in other partitions. So the partition owner, the node that runs the background tasks, checks them with
 -- queue.stop_children in their queues, and then calls this script in the parent's queue with what it has found.
@@ -35,12 +38,13 @@ if refusal then
   return refusal
 end
 local id, field, now_ms = ARGV.id, Record.wind_down_field .. ARGV.id, queue.now_ms
--- The bounds of the polling interval. A check is triggered at once when the children of an open step end, or when a child's
--- wind-down ends. Any other change is found only by polling.
+-- The bounds of the polling interval. A check is triggered at once at the end of a child's wind-down, or of the children that a
+-- step was still awaiting. Any other change is found only by polling.
 local poll_ms_min, poll_ms_max = 100, 10000
 local wind_down = WindDown.read(queue, id)
 Memory.ignore_maxmemory(queue.messages)
 if not wind_down then
+  -- Remove the leftover check. Scheduled checks are members of `expiring` (see queue/lib/steps/child_checks).
   redis.call("ZREM", queue.expiring, field)
   return { OK }
 elseif wind_down.revision ~= tonumber(ARGV.revision) then
@@ -66,13 +70,18 @@ end
 local function end_wind_down()
   redis.call("HDEL", queue.messages, field)
   redis.call("ZREM", queue.expiring, field)
+  -- A later restart must find the dead descendants through this job, to keep them from being redriven. With `supersedes`, the job
+  -- was already restarted, and they are marked.
   if progress.has_dead and not wind_down.supersedes then
     WindDown.keep_for_dead_descendants(queue, id)
   end
+  -- Start the first cleanup. The second argument names the previous cleanup, and is empty because none is active.
   Chain.advance(queue, "", id)
   Children.forget_key_holder(queue, id, wind_down.key or "")
   Message.release_key_slot(queue, wind_down.key or "")
   Batches.count_if_settled(queue, id)
+  -- The children of unfinished steps were kept for this wind-down, and a check now releases them. The job's record may be gone,
+  -- so this table stands in for it.
   ChildChecks.check_children_of(queue, { children = WindDown.open_checks(wind_down) })
   WaitingConsumers.wake(queue)
 end
