@@ -12,6 +12,7 @@ import msgspec
 import pytest
 from simpul import AsyncSimpul, RateLimit, Simpul, SimpulError
 from simpul.aio.topic import AsyncTopic
+from simpul.errors import KeyAbsent, MessageUnknown, ScheduleUnknown
 from simpul.transport import retry_policy
 
 from tests.client.either_client import done, for_client
@@ -87,7 +88,7 @@ def single_calls(kind, target):
     """An operation for each public coroutine of the class that no scenario covers."""
 
     def operation(method):
-        def call(client, name):
+        async def call(client, name):
             values = {"keys": [name], "values": {name: 1}, "versions": {name: 0}}
             values_by_type = {"int": 1, "Seconds": 60, "Seconds | None": 60}
             bound = getattr(target(client, name), method)
@@ -96,7 +97,8 @@ def single_calls(kind, target):
                 for parameter in inspect.signature(bound).parameters.values()
                 if parameter.default is parameter.empty and parameter.kind is not parameter.VAR_KEYWORD
             }
-            return bound(**required)
+            with suppress(KeyAbsent, MessageUnknown, ScheduleUnknown):  # the names are made up
+                await done(bound(**required))
 
         return call
 
