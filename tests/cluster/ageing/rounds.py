@@ -74,6 +74,7 @@ class Rounds:
             request = prepare(self._node, operation.path, example_of(operation), suffix="{p}")
             self.post(operation.path, **request)
             if "topic" in request:
+                self.queue(request["topic"], "unschedule", name="nightly")  # a delete leaves schedules
                 self.queue(request["topic"], "delete", force=True)
             elif "key" in request:
                 self.post("/cache/invalidate", key=request["key"])
