@@ -10,7 +10,7 @@ import pytest
 from simpul import Simpul
 from simpul.testing.server import server
 
-from tests.django.guide_project import CACHALOT, ENVIRON, SETTINGS, create_project, manage, run
+from tests.django.guide_project import CACHALOT, CACHE, ENVIRON, SETTINGS, create_project, manage, run
 
 
 @pytest.fixture(scope="module")
@@ -116,6 +116,13 @@ cache.set("visits", 7)
     run(tmp_path, sys.executable, "-c", program, CACHE_URL=f"simpul://{node},{node}?key_prefix=shop&strong=False")
     with Simpul(url) as sp:
         assert sp.get("django:shop:1:visits", strong=True) == 7
+
+
+@pytest.mark.slow
+def test_cache_example_computes_its_price_once(project: Path, url: str) -> None:
+    manage(project, "shell", "-c", CACHE, SIMPUL_URL=url)
+    with Simpul(url) as sp:
+        assert sp.get("django:shop:1:price:tea", strong=True) == 12
 
 
 @pytest.mark.slow
