@@ -266,7 +266,7 @@ class AsyncCacheClient(AsyncBaseClient):
         """Forget the count for this `key`, `per` and `name`, as after a successful login. Callers that already sleep
         for a reservation still go on at their time, and no longer count.
 
-        Returns whether there was such a count, or None from a cluster of release 0.11.0.
+        Returns whether there was such a count, or None if the cluster is too old to report that.
         """
         return await self._run(reset_rate_limit(key, per, name))
 
