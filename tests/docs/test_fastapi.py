@@ -21,7 +21,8 @@ from tests.harness.manual_pages import page
 from tests.harness.support import DEADLINE_S, free_port, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(600)]
-WELCOME, _, APPLICATION, EXPORT, ALEMBIC_SETTINGS, MIGRATE, TESTS, RUN_TESTS = page("docs/guide/fastapi.md").blocks
+GUIDE = page("docs/guide/fastapi.md")
+WELCOME, _, APPLICATION, ALEMBIC_SETTINGS, MIGRATE, TESTS, RUN_TESTS, *_, EXPORT = GUIDE.blocks
 
 
 class Project:
