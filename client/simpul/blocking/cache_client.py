@@ -32,7 +32,11 @@ from simpul.common.seconds import Seconds, to_seconds
 from simpul.errors import KeyAbsent
 
 _Type = type[Data] | UnionType | None
-"""Optional even in the first overloads, because mypy keeps only those for a wrapper such as `sync_to_async`."""
+"""The annotation of the argument `type` in each method's first overload.
+
+It allows None because mypy keeps only the first overload of a method that is wrapped, as by `sync_to_async`. A call
+without `type` would otherwise fail the type check there.
+"""
 
 
 @explains_arguments
@@ -180,7 +184,9 @@ class CacheClient(BaseClient):
         Unlike `cached`, it never renews a value early, and raises the errors of the cache. `evictable` is as for
         `put`. `ttl` may be a function of the value, as for `cached`.
 
-        If the key is removed while `make` runs, a result that takes less than `compute` is returned but not stored.
+        If the key is removed while `make` runs, the result is returned but not stored. That protection ends after
+        `compute` seconds: a slower result is stored unless the key has a value by then.
+
         With `refresh`, it calls `make` even if there is a value, and replaces that value.
         """
         require_ttl(ttl, evictable=evictable)
@@ -192,6 +198,7 @@ class CacheClient(BaseClient):
         if read.found and not refresh:
             return decode(read.value, type)
         fill = filling.Fill(self._cache_writer, key, read, compute_s, has_waited=has_waited, is_refresh=refresh)
+        # Django's cache backend passes a Storage as `evictable`, to decide on eviction once the value is known.
         storage = filling.Storage.of(evictable)
         try:
             value = make()
@@ -230,7 +237,7 @@ class CacheClient(BaseClient):
         request_id: str | None = None,
         wait: Seconds | None = 0,
     ) -> RateVerdict:
-        """Count `cost` towards a limit, if no window of `per` seconds then has more than `limit`, over all nodes.
+        """Count `cost` towards a rate limit if it fits. All nodes together allow `limit` in any `per` seconds.
 
         A refusal is a result, not an error, and counts nothing. Each pair of `key` and `per` has its own count, and a
         changed `limit` applies at once. An allowed call that you repeat with the same `request_id` counts once.
@@ -266,7 +273,7 @@ class CacheClient(BaseClient):
         """Forget the count for this `key`, `per` and `name`, as after a successful login. Callers that already sleep
         for a reservation still go on at their time, and no longer count.
 
-        Returns whether there was such a count, or None from a cluster of release 0.11.0.
+        Returns whether there was such a count, or None if the cluster is too old to report that.
         """
         return self._run(reset_rate_limit(key, per, name))
 
@@ -327,7 +334,8 @@ class CacheClient(BaseClient):
 
         `ttl` may be a plain function of the result, such as `lambda token: token.expires_in`. If that returns 0 or
         less, the result is returned but not cached. The same happens if it raises an error, which is logged.
-        An old value then stays until `stale` has passed. To replace that value, return a short time instead of 0.
+        In both cases, callers may still get the previous value until its `stale` time ends. To replace that value,
+        return a short time instead of 0.
 
         `key` has a field for each argument: "price:{sku}". Name arguments that do not change the result, such as a
         connection, in `ignore`. The `self` of a method is an argument, too: "price:{self.shop}:{sku}".
@@ -346,10 +354,12 @@ class CacheClient(BaseClient):
         `price.refresh("b-7")` computes, stores and returns a new result, while other callers get the old one.
 
         Values are stored as JSON. A value from the cache is converted to the function's annotated return type. Without
-        an annotation, a date comes back as a string, and a tuple as a list; one warning says so. A result that would
-        come back with other contents, or as another member of a union such as `bytes | str`, is returned but not
-        cached. That includes a field that a Pydantic serializer changes, unless it only rounds a number or a time and
-        keeps the time zone. Results are evicted when Redis runs short of memory.
+        an annotation, a date comes back as a string, and a tuple as a list; one warning says so. Results are evicted
+        when Redis runs short of memory.
+
+        A result is returned but not cached if it would come back changed. Examples are bytes that would become a string
+        under `bytes | str`, and a field that a Pydantic serializer changes. A serializer may still round a number, or
+        round a time within its time zone.
 
         If the function raises an error, the old value is returned if there is one; otherwise the error is raised, and
         the next caller computes the value. If no node responds, the function runs without the cache. A result that the
@@ -357,7 +367,7 @@ class CacheClient(BaseClient):
         computes it.
         """
         caching = Caching(
-            ttl=to_seconds(ttl),
+            ttl=to_seconds(ttl),  # a function passes through unchanged
             stale=to_seconds(stale),
             tags=require_list("tags", tags),
             ignore=require_list("ignore", ignore),
