@@ -65,8 +65,9 @@ class Found:
     """Whether that value has expired."""
     fill_token: str | None = None
     """Set if this caller should compute the value."""
-    read_at: float = 0.0
-    """When the cache was read, by `steady_s`."""
+    granted_at: float = 0.0
+    """When the response with the lease arrived, by `steady_s`. The start of the request would be too early, because it
+    may have waited for another caller."""
     lease_s: float = 0.0
     """How many seconds from then on no other caller computes the value."""
     is_filling: bool = False
@@ -170,7 +171,7 @@ class CachedFunction:
         """Gets the lease, whatever the key has. Unlike `lookup`, this raises the errors of the cache."""
         lease_s = self._lease_s
         read = yield from cache_calls.take_over_lease(key, lease_s)
-        return Found(fill_token=read.fill_token, read_at=read.sent_at, lease_s=lease_s, is_refresh=True)
+        return Found(fill_token=read.fill_token, granted_at=steady_s(), lease_s=lease_s, is_refresh=True)
 
     def finish_refresh(self, key: str, value: Any, found: Found, tags: Sequence[str]) -> Flow[None]:
         """Stores the result. Unlike `finish`, this raises the errors of the cache."""
@@ -178,7 +179,7 @@ class CachedFunction:
             if storing := self.store(key, value, found, tags):
                 yield from storing
         except FillSuperseded:
-            self._adjust_lease(key, steady_s() - found.read_at, found)
+            self._adjust_lease(key, steady_s() - found.granted_at, found)
 
     def _read(self, key: str, *, strong: bool = False, waits: bool = False) -> Flow[Found]:
         """`waits`: another caller is computing the value. Only then may the response take longer than usual; otherwise
@@ -187,6 +188,7 @@ class CachedFunction:
         read = yield from self._reader.read(
             key, strong=strong, stale=stale, fill=lease_s, wait=lease_s if waits else 0, is_optional=True
         )
+        granted_at = steady_s() if read.fill_token else 0.0
         try:
             entry = read.entry(self._kind)
         except Exception as error:  # a validator of the program may raise anything
@@ -196,8 +198,8 @@ class CachedFunction:
                     "%s is recomputed: the cached value does not match the return type: %s. This is logged once.",
                     *(key, error),
                 )
-            return Found(None, False, read.fill_token, read.sent_at, lease_s, incompatible_version=read.version)
-        return Found(entry, read.stale, read.fill_token, read.sent_at, lease_s, read.filling_ms is not None)
+            return Found(None, False, read.fill_token, granted_at, lease_s, incompatible_version=read.version)
+        return Found(entry, read.stale, read.fill_token, granted_at, lease_s, read.filling_ms is not None)
 
     def store(self, key: str, value: Any, found: Found, tags: Sequence[str]) -> Flow[Reply] | None:
         """Without a lease, nothing is stored: the key or a tag may have been invalidated during the computation."""
@@ -267,7 +269,7 @@ class CachedFunction:
         While there is a stale value, nobody waits. Then the lease is kept until it expires, so that a function that
         always fails is not called constantly. But if the lease may outlast that value, callers would wait in vain.
         """
-        if found.fill_token is None or steady_s() >= found.read_at + found.lease_s:
+        if found.fill_token is None or steady_s() >= found.granted_at + found.lease_s:
             return None
         if found.is_stale and self._caching.stale >= found.lease_s:
             return None
@@ -281,7 +283,7 @@ class CachedFunction:
             yield from flow
         except FillSuperseded:
             # The key was written or removed in the meantime, so this value may be out of date for others.
-            self._adjust_lease(key, steady_s() - found.read_at, found)
+            self._adjust_lease(key, steady_s() - found.granted_at, found)
         except SimpulError as error:
             self._on_cache_error(key, error)
             if found.fill_token is not None and error.code and error.retry != "same-id":

@@ -16,6 +16,10 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, Simpul
+from simpul.api_types import FILL_S_MAX
+from simpul.cache.cache_calls import Read, invalidate, take_over_lease
+from simpul.cache.reader import CacheReader
+from simpul.transport.call import Flow
 from simpul.transport.retry_policy import Exchange
 
 from simpul_server.limits import INVALIDATE_BATCH_MAX, PAYLOAD_BYTES_MAX
@@ -342,6 +346,56 @@ def test_a_result_that_comes_too_late_is_not_cached_but_the_next_one_is(
     assert sp.get(key, strong=True) is None
     assert re.search(rf"{key} is not cached: the function took \S+ s, and had 0\.05 s", caplog.text)
     assert [slow(), slow()] == [2, 2]
+
+
+LONG_WAIT_S = 3600
+
+
+@pytest.fixture
+def contended_key(sp: Simpul, name: Name, client_clock, monkeypatch: pytest.MonkeyPatch) -> str:
+    """A key that another caller is computing. A read that waits for it gets the lease, LONG_WAIT_S later."""
+    key, real_read = name(), CacheReader.read
+    sp._run(take_over_lease(key, FILL_S_MAX))
+
+    def read(reader: CacheReader, key: str, **options: Any) -> Flow[Read]:
+        if not options.get("wait"):
+            return (yield from real_read(reader, key, **options))
+        yield from invalidate([key])  # ends the other caller's lease
+        response = yield from real_read(reader, key, **options)
+        client_clock.advance(LONG_WAIT_S)
+        return response
+
+    monkeypatch.setattr(CacheReader, "read", read)
+    return key
+
+
+@pytest.mark.parametrize(("function_s", "warnings"), [(0, 0), (2 * FILL_S_MAX, 1)], ids=["fast", "slow"])
+def test_slow_function_warning_does_not_count_the_wait_for_another_caller(
+    programs: list[Program], sp: Simpul, contended_key: str, caplog, client_clock, *, function_s: float, warnings: int
+) -> None:
+    @programs[0](contended_key, ttl=60, compute=FILL_S_MAX)
+    def superseded() -> int:
+        client_clock.advance(function_s)
+        sp.invalidate(contended_key)
+        return 1
+
+    assert superseded() == 1
+    reported = re.findall(r"the function took (\S+) s", caplog.text)
+    assert len(reported) == warnings
+    assert all(function_s <= float(seconds) < LONG_WAIT_S for seconds in reported)
+
+
+def test_failed_function_releases_a_fill_lease_that_it_got_after_a_long_wait(
+    programs: list[Program], sp: Simpul, contended_key: str
+) -> None:
+    @programs[0](contended_key, ttl=60, compute=FILL_S_MAX)
+    def failing() -> int:
+        raise ConnectionError("no database")
+
+    with pytest.raises(ConnectionError, match="no database"):
+        failing()
+    next_read = sp._run(sp._cache_reader.read(contended_key, strong=True, fill=1))
+    assert next_read.fill_token is not None
 
 
 async def test_a_method_is_cached_by_its_object_and_the_result_for_some_arguments_can_be_removed(
