@@ -1,4 +1,7 @@
-"""Requests for values in the cache, and their replies."""
+"""Builds the cache's requests, and decodes their responses.
+
+A fill lease is one caller's time-limited right to compute and store a missing value, while other callers wait for it.
+"""
 
 from __future__ import annotations
 
@@ -65,8 +68,10 @@ class Read(msgspec.Struct):
 
 
 def get_request(key: str, *, strong: bool, stale: float, fill: float, wait: float) -> GetRequest:
-    """A read of one value. `fill`: how long this caller would need to compute a missing value. `wait`: how long to wait
-    while another caller computes it.
+    """Builds a read of one value.
+
+    `fill` is how long this caller would need to compute a missing value. `wait` is how long to wait while another
+    caller computes it.
     """
     consistency = "strong" if strong else None
     if stale == fill == 0:
@@ -121,7 +126,7 @@ def put_request(
 
 
 def put_many(values: Mapping[str, Any], ttl: Seconds | None) -> list[PutManyRequest]:
-    """Stores values in as few requests as the limits allow. If one has no form in JSON, nothing is sent."""
+    """Builds as few requests for these values as the limits allow. An unencodable value raises before any is sent."""
     ttl_ms = None if ttl is None else to_ms(ttl)
     batches, room_bytes = list[list[PutItem]](), 0
     for key, value in values.items():
@@ -163,9 +168,10 @@ def put_absence(key: str, ttl: Seconds, fill_token: str) -> PutRequest:
 
 
 def guarded_id() -> str:
-    """The request id of a put that relies on what `get_or_put` read: a lease, or a record that there is no value.
+    """Returns a request id that marks a put as one of `get_or_put`, which depends on what that call has read.
 
-    Nodes recognize the prefix (`guarded` in lua/cache/put_with_options.lua). Those before 0.14.0 ignore it.
+    That is a fill lease, or a record that there is no value. Nodes recognize the id's prefix (see `guarded` in
+    lua/cache/put_with_options.lua). Nodes before 0.14.0 ignore it.
     """
     return "simpul-guarded:" + new_request_id()
 
