@@ -61,6 +61,8 @@ class Read(msgspec.Struct):
     """Whether a put has recorded that there is no value."""
     fresh_ms: int = 0
     """For how long the local cache may serve the value."""
+    sent_at: float = 0.0
+    """When the request was sent, by `steady_s`. The client sets it."""
 
     def entry(self, kind: Any) -> Entry | None:
         """Decodes the value anew for each caller. Raises ValueError if it is not a `kind`."""
@@ -95,7 +97,9 @@ def take_over_lease(key: str, seconds: float) -> Flow[Read]:
     """A strong read that always gets the fill lease, for a refresh. It supersedes the lease of an earlier caller."""
     with needing("refresh", "0.14.0"):
         reply = yield call(GetRequest(key=key, fill_ms=to_ms(seconds), refresh=True))
-    return msgspec.json.decode(reply.body, type=Read)
+    read = msgspec.json.decode(reply.body, type=Read)
+    read.sent_at = reply.sent_at
+    return read
 
 
 def put(key: str, value: Any, *, ttl: Seconds | None = None) -> Call:

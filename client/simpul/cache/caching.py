@@ -66,8 +66,8 @@ class Found:
     fill_token: str | None = None
     """Set if this caller should compute the value."""
     granted_at: float = 0.0
-    """When the response with the lease arrived, by `steady_s`. The start of the request would be too early, because it
-    may have waited for another caller."""
+    """When the lease began, by `steady_s`. This is when the request was sent, because a busy program may handle the
+    response late. For a request that waited for another caller, it is when the response arrived."""
     lease_s: float = 0.0
     """How many seconds from then on no other caller computes the value."""
     is_filling: bool = False
@@ -171,7 +171,7 @@ class CachedFunction:
         """Gets the lease, whatever the key has. Unlike `lookup`, this raises the errors of the cache."""
         lease_s = self._lease_s
         read = yield from cache_calls.take_over_lease(key, lease_s)
-        return Found(fill_token=read.fill_token, granted_at=steady_s(), lease_s=lease_s, is_refresh=True)
+        return Found(fill_token=read.fill_token, granted_at=read.sent_at, lease_s=lease_s, is_refresh=True)
 
     def finish_refresh(self, key: str, value: Any, found: Found, tags: Sequence[str]) -> Flow[None]:
         """Stores the result. Unlike `finish`, this raises the errors of the cache."""
@@ -188,7 +188,7 @@ class CachedFunction:
         read = yield from self._reader.read(
             key, strong=strong, stale=stale, fill=lease_s, wait=lease_s if waits else 0, is_optional=True
         )
-        granted_at = steady_s() if read.fill_token else 0.0
+        granted_at = steady_s() if waits else read.sent_at
         try:
             entry = read.entry(self._kind)
         except Exception as error:  # a validator of the program may raise anything

@@ -70,6 +70,7 @@ class CacheReader:
         else:
             reply = yield call(request, wait, is_optional=is_optional)
         read = _decode_read(reply.body)
+        read.sent_at = reply.sent_at
         if uses_copies:
             self._local.keep(key, read, began_at)
         return read

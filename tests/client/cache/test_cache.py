@@ -398,6 +398,22 @@ def test_failed_function_releases_a_fill_lease_that_it_got_after_a_long_wait(
     assert next_read.fill_token is not None
 
 
+def test_fill_lease_grows_if_it_expired_before_its_response_was_handled(
+    sp: Simpul, name: Name, caplog, client_clock, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    real_read = CacheReader.read
+
+    def read_in_busy_program(reader: CacheReader, key: str, **options: Any) -> Flow[Read]:
+        response = yield from real_read(reader, key, **options)
+        yield from invalidate([key])  # ends the lease, as its expiry would
+        client_clock.advance(10)
+        return response
+
+    monkeypatch.setattr(CacheReader, "read", read_in_busy_program)
+    assert sp.cached(name(), ttl=60, compute=10)(lambda: 1)() == 1
+    assert "and had 10 s. The next one may take" in caplog.text
+
+
 async def test_a_method_is_cached_by_its_object_and_the_result_for_some_arguments_can_be_removed(
     sp: Simpul, asp: AsyncSimpul, name: Name
 ) -> None:
