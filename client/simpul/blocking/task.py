@@ -94,15 +94,16 @@ class Job(Generic[Result]):
         """Send a signal to the job, before or while it waits for it with `RunningJob.wait_for`.
 
         Returns False if the job will not get it: it has an earlier signal of this name, its wait has timed out, or it
-        has ended. Raises MessageUnknown if it has ended and is not kept.
+        has ended. Raises MessageUnknown if the job is not enqueued yet, or has ended and is not kept.
         """
         return self._topic._client._run(jobs.signal(self._topic, self.id, name, data))
 
     def send(self, name: str, data: Any = None) -> bool:
         """Add a signal to the job's queue of this name, which it reads with `RunningJob.receive`.
 
-        Returns False if the job has ended, and raises MessageUnknown if it is not kept. If the job already has 100
-        signals, read or not, the error has the code `journal_full`. A durable job must send inside a step.
+        Returns False if the job has ended. Raises MessageUnknown if it is not enqueued yet, or no longer kept. If the
+        job already has 100 signals, read or not, the error has the code `journal_full`. A durable job must send inside
+        a step.
         """
         if run := current_run():
             run.pitfalls.on_send(name)

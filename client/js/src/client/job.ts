@@ -119,7 +119,8 @@ export class Job<Result = unknown> {
 
   /**
    * Sends a signal to the job, before or while it waits for it with `waitFor`. False if the job will not get it: it has
-   * an earlier signal of this name, its wait has timed out, or it has ended.
+   * an earlier signal of this name, its wait has timed out, or it has ended. Throws `message_unknown` if the job is not
+   * enqueued yet, or has ended and is not kept.
    */
   async signal(name: string, data: unknown = null): Promise<boolean> {
     const response = await this.postSignal({ name }, data);

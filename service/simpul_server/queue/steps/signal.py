@@ -30,6 +30,11 @@ from simpul_server.store.scripts.script_call import Script
 SIGNAL = Script("queue.signal", needs_memory=True)
 _NUMBERED_NAME_BYTES_MAX = 480
 """Leaves room for the number, also in the names of the waits for it."""
+_JOB_MUST_EXIST = (
+    "A job must exist before it can get a signal, so this signal was not stored. "
+    "If the job is not enqueued yet, enqueue it and send the signal again."
+)
+"""Part of the error's detail, because a client may replace the action with its own."""
 
 SignalOutcome = Literal["stored", "duplicate", "late", "ended"]
 """Whether a signal was stored, or why not."""
@@ -86,7 +91,9 @@ async def signal(queues: QueueContext, request: SignalRequest, caller: Caller) -
     try:
         reply = await queues.call(SIGNAL, request, id=request.id, name=name, data=data, numbered=numbered)
     except MessageUnknown:
-        raise await whereabouts.unknown(request.id) from None
+        error = await whereabouts.unknown(request.id)
+        error.remarks = (_JOB_MUST_EXIST,)
+        raise error from None
     response = Signalled(reply.outcome)
     if reply.outcome == "ended":
         response.elsewhere = await whereabouts.of_ids([request.id])

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, RunningJob
-from simpul.errors import FieldInvalid, JournalFull
+from simpul.errors import FieldInvalid, JournalFull, MessageUnknown
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
@@ -27,6 +27,18 @@ def test_receive_returns_each_signal_once_and_in_order(sp: SimpulFixture, caplog
         assert job.send("item", item)
     sp.drain()
     assert (job.result(), job.send("item", "late"), caplog.messages) == (ITEMS, False, [])
+
+
+@pytest.mark.parametrize("method", ["signal", "send"])
+@pytest.mark.parametrize("has_subscription", [False, True])
+def test_signal_before_the_enqueue_says_that_the_job_must_exist(
+    sp: SimpulFixture, method: str, has_subscription: bool
+) -> None:
+    if has_subscription:
+        sp.topic("orders").subscribe("billing")
+    with pytest.raises(MessageUnknown, match="A job must exist before it can get a signal") as raised:
+        getattr(sp.job("orders", "order-7"), method)("paid")
+    assert ("'billing'" in raised.value.detail) == has_subscription
 
 
 def test_concurrent_senders_fill_the_queue_up_to_the_limit(sp: SimpulFixture) -> None:
