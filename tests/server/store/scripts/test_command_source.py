@@ -12,7 +12,9 @@ from simpul_server.store.lua_build.lua_header import Argument
 from simpul_server.store.scripts.script_call import ClusterValues, commands_of
 
 LATEST_MS = 1_800_000_000_123
-WITH_TIME_BOUND = [name for name, script in shipped().scripts.items() if script.args[-1].name == "latest_ms"]
+WITH_TIME_BOUND = [
+    name for name, script in shipped().scripts.items() if any(arg.name == "latest_ms" for arg in script.args)
+]
 
 
 @pytest.mark.parametrize("name", WITH_TIME_BOUND)
@@ -27,4 +29,5 @@ def test_time_bound_is_sent_without_a_request_id_when_a_new_argument_follows_it(
     command = make_command(keys.partitions[0], b"lock", NOT_REPEATED, cluster, b"1.a", (), (), **given)
 
     arguments = command[3 + command[2] :]
-    assert arguments[len(own.args) - 1 :] == (LATEST_MS,)
+    position = [arg.name for arg in own.args].index("latest_ms")
+    assert arguments[position:] == (LATEST_MS,)
