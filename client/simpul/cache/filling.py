@@ -57,8 +57,10 @@ def value_or_lease(
 
 @dataclass(frozen=True)
 class Storage:
-    """How to store a value. Django's backend passes this as the `evictable` of `get_or_put`, the method that programs
-    wrap."""
+    """Says how `get_or_put` stores a value. Django's cache backend needs this to decide on eviction for each value.
+
+    The backend passes it as the argument `evictable`, because a new argument would break programs that wrap the method.
+    """
 
     may_evict: bool
     is_evictable: Callable[[Any], bool]

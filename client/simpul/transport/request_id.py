@@ -9,6 +9,6 @@ _URL_SAFE = bytes.maketrans(b"+/", b"-_")
 
 
 def new_request_id() -> str:
-    """Returns a random id from the kernel. A counter or a generator in memory would repeat in a forked process."""
+    """Returns a random id from the kernel. A generator in memory would repeat after a fork or a restored snapshot."""
     # The same as `urlsafe_b64encode`, without its two Python calls on the path of every write.
     return b2a_base64(urandom(12), newline=False).translate(_URL_SAFE).decode()

@@ -97,7 +97,8 @@ def foreign_error(
     """Builds the error for a response that does not come from a node.
 
     The request is retried unless the response shows a configuration mistake: a size limit, a blocked path, an address
-    at which this client has never reached a node, or the same denial twice in a row.
+    at which this client has never reached a node, or the same denial twice in a row. The last two do not end the
+    retries of a renewal, a release or an ack, because giving up could cost a lock or repeat a job.
     """
     is_denied = status == previous_status and status not in _TRANSIENT and not _concerns_lease(call)
     excerpt = " ".join(body[:200].decode(errors="replace").split())

@@ -67,7 +67,7 @@ class MemoryClass:
     exempt_bytes: int = 0
     """A request body of up to this size is never refused, because it counts as work that has begun."""
     passes_above_maxmemory: bool = False
-    """Whether the scripts must run even above `maxmemory` (lua/lib/memory.lua), where Redis refuses all others."""
+    """Whether the scripts must run even above `maxmemory` (lua/lib/memory.lua), where Redis refuses other writes."""
     special_case: SpecialCase | None = None
 
     def unless(

@@ -1,7 +1,7 @@
 """Store a value, or record that a cache key has none (negative caching).
 
 A simple put first tries the cheaper script `cache.put`. That script stores nothing and replies with version 0 if the
-partition has an index of its cache keys. `cache.put_with_options` handles that case and all options.
+partition has an index of its cache keys. `cache.put_with_options` handles that case, and options such as tags.
 """
 
 from collections.abc import Awaitable

@@ -49,9 +49,11 @@ UNREADABLE = (msgspec.DecodeError, RecursionError, UnicodeDecodeError)
 EXPLAINED_BYTES_MAX = 64 * 1024
 """Maximum size of JSON that is parsed again to explain what is wrong with it."""
 _PATH_CHARS_MAX = 200
+"""The longest field path that is recognized. A long error message keeps this many characters at each end."""
 _PATH = re.compile(r" - at `\$\.?(?:\[\.\.\.\])?([\w.\[\]-]*)`$")
-"""Matches the field path at the end of a msgspec error message.
+"""Matches the field path at the end of a msgspec error message, such as " - at `$.messages[0].id`".
 
+msgspec writes `[...]` for the key of a mapping, and that is dropped at the start of a path.
 Only the end is matched, because the text before it may quote a name from the client that looks like a path.
 """
 _JSON_WORDS = {
@@ -64,10 +66,14 @@ _JSON_WORDS = {
     "null": "null",
 }
 GOT_A_FRACTION = f"got {_JSON_WORDS['float']}"
-"""How the reason in FieldInvalid ends if `decode` has refused a number with a decimal point or an exponent."""
+"""How the reason in FieldInvalid ends if an integer field has a number such as 1000.0 or 1e3.
+
+operation_endpoint.py looks for this ending, and then accepts the number if its value is whole.
+"""
 _NAMED = re.compile(r"`([^`]*)`")
 _SHELL_QUOTING = re.compile(rb"""\s*(?:'\s*\{|\{\s*(?:\\|\w+\s*:))""")
 """Matches a JSON object that a shell has mangled, by keeping single quotes or backslashes or removing double quotes."""
+_SHELL_QUOTING_BYTES_MAX = 200
 
 
 class BodyMisquoted(BodyNotJson):
@@ -96,25 +102,37 @@ def refusal_of(error: Exception, body: bytes, payload_field: str) -> SimpulError
         return _field_error(str(error))
     if isinstance(error, RecursionError):
         return FieldInvalid(field=payload_field, reason="is nested too deeply")
-    refusal = BodyMisquoted if _SHELL_QUOTING.match(body, 0, _PATH_CHARS_MAX) else BodyNotJson
+    refusal = BodyMisquoted if _SHELL_QUOTING.match(body, 0, _SHELL_QUOTING_BYTES_MAX) else BodyNotJson
     return refusal(reason=_why_not_json(body, error))
 
 
 def _field_error(text: str) -> SimpulError:
+    """Convert the message of a msgspec ValidationError, which has no structured fields, to an error of the API."""
     if len(text) > 2 * _PATH_CHARS_MAX:  # it may contain long texts from the client
         text = f"{text[:_PATH_CHARS_MAX]}...{text[-_PATH_CHARS_MAX:]}"
     reason, where = text, _PATH.search(text, max(0, len(text) - _PATH_CHARS_MAX))
     path = where[1] if where else ""
     if where:
         reason = text[: where.start()]
-    named = _NAMED.search(reason)
-    inner = f"{path}.{named[1]}" if path and named else (named[1] if named else "")
     if reason.startswith("Object missing required field"):
-        return FieldMissing(field=inner)
+        return FieldMissing(field=_path_of_named_field(reason, path))
     if reason.startswith("Object contains unknown field"):
-        return FieldUnknown(field=inner)
-    words = _NAMED.sub(lambda found: " or ".join(_JSON_WORDS.get(kind, kind) for kind in found[1].split(" | ")), reason)
+        return FieldUnknown(field=_path_of_named_field(reason, path))
+    words = _NAMED.sub(_in_json_words, reason)
     return FieldInvalid(field=path or "body", reason=words.replace("Expected", "expected"))
+
+
+def _path_of_named_field(reason: str, object_path: str) -> str:
+    """The full path of the field that `reason` quotes, given the path of the object that contains it."""
+    named = _NAMED.search(reason)
+    if named is None:
+        return ""
+    return f"{object_path}.{named[1]}" if object_path else named[1]
+
+
+def _in_json_words(types: re.Match[str]) -> str:
+    """Translate the type names of msgspec, so that `int | null` becomes "an integer or null"."""
+    return " or ".join(_JSON_WORDS.get(kind, kind) for kind in types[1].split(" | "))
 
 
 def _why_not_json(body: bytes, error: Exception) -> str:

@@ -89,7 +89,7 @@ class RequestParser:
         if data[-1] < _SPACE and not data.endswith(HEAD_END):
             return False  # this may be the beginning of an empty line
         exchange = self._parse(data)
-        # In this step, either the next head has begun, or the empty line came before this head.
+        # The parser is inside a head if the next request has begun, or if the empty line came before this request.
         if self.step is _HEAD:
             self._other_bytes = len(data) - body_at - self.body_bytes if exchange else len(data)
         elif exchange is not None and self.body_bytes == len(data) - body_at:

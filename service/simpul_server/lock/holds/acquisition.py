@@ -6,7 +6,7 @@ group of one. The request takes its groups one after the other (see `grouped`), 
 * `trying`: it asks for the next group without waiting.
 * `waiting`: it waits in the wait queues of that group.
 * `checking`: it has got the last of several groups, and verifies that the earlier leases still run.
-* `restarting`: one of those leases has ended, so it releases all locks and starts over.
+* `restarting`: an earlier lease has ended during a wait or the check, so it releases all locks and starts over.
 
 This module decides what happens next. `Claim` makes the calls to Redis.
 """
