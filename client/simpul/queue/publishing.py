@@ -7,6 +7,7 @@ import re
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
+from itertools import chain
 from typing import Any, Generic, NamedTuple, Protocol, TypeVar
 
 import msgspec
@@ -90,6 +91,10 @@ class Batcher(Generic[Waiting]):
 
     def add(self, waiting: Waiting) -> None:
         self._waiting.append(waiting)
+
+    def unsent(self) -> Iterator[Waiting]:
+        """The messages that later calls of `next` will return."""
+        return chain(*self._resend, self._waiting)
 
     def next(self) -> list[Waiting]:
         """The messages to send now, as one request. If several have the same id, the first is sent. The others wait for
