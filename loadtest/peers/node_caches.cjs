@@ -1,7 +1,6 @@
 // One program for two caches: `node node_caches.cjs ioredis|simpul PORT`.
-// Reads lines of "CALL:CALLERS PREFIX TIMES", and prints the calls per second for each. Each caller has its own key.
 
-const { createInterface } = require("node:readline");
+const { callsPerSecond, runRounds } = require("./node_callers.cjs");
 
 const VALUE = "x".repeat(170);
 const [library, port] = process.argv.slice(2);
@@ -29,7 +28,7 @@ const LIBRARIES = {
   },
 };
 
-async function callsPerSecond(cache, call, keys, times) {
+async function measure(cache, call, keys, times) {
   await Promise.all(keys.map(cache.put));
   let left = times;
   const caller = async (key) => {
@@ -38,18 +37,7 @@ async function callsPerSecond(cache, call, keys, times) {
       if (call !== "put" && result !== VALUE) throw new Error(`${library} has read ${result} from ${key}`);
     }
   };
-  const began = performance.now();
-  await Promise.all(keys.map(caller));
-  return (times / (performance.now() - began)) * 1000;
+  return callsPerSecond(caller, keys, times);
 }
 
-(async () => {
-  const cache = LIBRARIES[library]();
-  for await (const line of createInterface({ input: process.stdin })) {
-    const [work, prefix, times] = line.split(" ");
-    const [call, callers] = work.split(":");
-    const keys = Array.from({ length: Number(callers) }, (_, caller) => `${prefix}:${caller}`);
-    console.log(String(await callsPerSecond(cache, call, keys, Number(times))));
-  }
-  await cache.close();
-})();
+runRounds(LIBRARIES[library](), measure);

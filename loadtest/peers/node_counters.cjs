@@ -1,7 +1,6 @@
 // One program for counters and rate limits: `node node_counters.cjs ioredis|rate-limiter-flexible|simpul PORT`.
-// Reads lines of "CALL:CALLERS PREFIX TIMES", and prints the calls per second for each. Each caller has its own key.
 
-const { createInterface } = require("node:readline");
+const { callsPerSecond, runRounds } = require("./node_callers.cjs");
 
 const LIMIT = 1_000_000;
 const WINDOW_S = 3600;
@@ -38,7 +37,8 @@ const LIBRARIES = {
   },
 };
 
-async function callsPerSecond(count, keys, times) {
+function measure(client, call, keys, times) {
+  const count = client[call];
   let left = times;
   const caller = async (key) => {
     for (let calls = 1; left-- > 0; calls++) {
@@ -46,18 +46,7 @@ async function callsPerSecond(count, keys, times) {
       if (counted !== calls) throw new Error(`${library} has counted ${counted} of ${calls} calls for ${key}`);
     }
   };
-  const began = performance.now();
-  await Promise.all(keys.map(caller));
-  return (times / (performance.now() - began)) * 1000;
+  return callsPerSecond(caller, keys, times);
 }
 
-(async () => {
-  const client = LIBRARIES[library]();
-  for await (const line of createInterface({ input: process.stdin })) {
-    const [work, prefix, times] = line.split(" ");
-    const [call, callers] = work.split(":");
-    const keys = Array.from({ length: Number(callers) }, (_, caller) => `${prefix}:${caller}`);
-    console.log(String(await callsPerSecond(client[call], keys, Number(times))));
-  }
-  await client.close();
-})();
+runRounds(LIBRARIES[library](), measure);
