@@ -109,8 +109,8 @@ async function renewalTimeouts({ waited = 0, acquire, renewal }) {
   return timeouts;
 }
 
-test("a renewal may take twice the last latency, up to two thirds of the time that is left", async () => {
-  assert.deepEqual(await renewalTimeouts({ acquire: 20, renewal: 10 }), [31, 20]);
+test("a renewal may take twice the last latency, up to half of the time that is left", async () => {
+  assert.deepEqual(await renewalTimeouts({ acquire: 20, renewal: 10 }), [23, 20]);
 });
 
 test("the wait for a lock does not count as latency", async () => {

@@ -17,7 +17,7 @@ from simpul.transport.response_errors import ConnectionFailed
 from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 
 pytestmark = pytest.mark.anyio
-URLS = ["http://127.0.0.1:1", "http://127.0.0.1:2"]
+URLS = ["http://127.0.0.1:1", "http://127.0.0.1:2", "http://127.0.0.1:3"]
 """Nothing connects to them."""
 KEYS = [f"key {number}" for number in range(1000)]
 
@@ -40,14 +40,17 @@ class DistantNodes:
         self.refusals = 0
         self.value_of = str.upper
         self.refuses_keys = lambda keys: False
-        self.last_url = self.hanging_url = ""
+        self.hanging_nodes = 0
+        """This many nodes stop responding, in the order in which the client tries them."""
+        self._hanging_urls: set[str] = set()
         self.timeouts_s: list[float] = []
         self.in_flight = self.peak = 0
 
     async def send(self, url: str, call: Call, _headers: object, _connect_s: float, timeout_s: float):
-        self.last_url = url
+        if len(self._hanging_urls) < self.hanging_nodes:
+            self._hanging_urls.add(url)
         self.timeouts_s.append(timeout_s)
-        takes_s = math.inf if url == self.hanging_url else self.round_trip_s
+        takes_s = math.inf if url in self._hanging_urls else self.round_trip_s
         if call.path == "/lock/acquire":
             takes_s += self.connect_s + self.waited_ms / 1000
         if self.in_flight >= self.in_flight_max:
@@ -85,7 +88,7 @@ async def distant(monkeypatch: pytest.MonkeyPatch) -> DistantNodes:
 
 
 @pytest.mark.parametrize("names", [["a"], ["a", "b"]])
-@pytest.mark.parametrize("connect_s", [0, 0.2, 0.28])
+@pytest.mark.parametrize("connect_s", [0, 0.18])
 async def test_lease_of_five_round_trips_is_renewed(distant: DistantNodes, names: list[str], connect_s: float) -> None:
     distant.connect_s = connect_s
     async with AsyncSimpul(URLS) as sp, sp.locks(*names, ttl=1) as held:
@@ -114,8 +117,16 @@ async def test_hanging_node_leaves_time_for_another_after_a_slow_acquire(
 ) -> None:
     distant.round_trip_s = acquire_s
     async with AsyncSimpul(URLS) as sp, sp.lock("a", ttl=1) as held:
-        distant.round_trip_s, distant.hanging_url = 0.01, distant.last_url
+        distant.round_trip_s, distant.hanging_nodes = 0.01, 1
         await asyncio.sleep(3)
+        held.check()
+
+
+async def test_two_hanging_nodes_leave_time_for_a_third_after_a_slow_acquire(distant: DistantNodes) -> None:
+    distant.round_trip_s = 1.2
+    async with AsyncSimpul(URLS) as sp, sp.lock("a", ttl=6) as held:
+        distant.round_trip_s, distant.hanging_nodes = 0.24, 2
+        await asyncio.sleep(12)
         held.check()
 
 

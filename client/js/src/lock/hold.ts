@@ -12,8 +12,6 @@ export const RENEW_AFTER = 1 / 3;
 const STOP_BEFORE = 1 / 5;
 export const RETRY_DELAY = 1 / 20;
 const RENEWAL_TIMEOUT_MS_MIN = 50;
-/** With a half, a lease of five round trips would be lost if its acquire took two, as it does on a new connection. */
-const RENEWAL_TIMEOUT_SHARE_MAX = 2 / 3;
 /** Timers do not count the time for which the machine is suspended, so the clock is read this often. */
 const CHECK_EVERY_MS = 1_000;
 
@@ -196,16 +194,12 @@ export class Hold implements AcquiredLock {
   }
 
   /**
-   * The timeout of one renewal attempt. A distant node gets twice its latency, but at most two thirds of the time
-   * that is left, so that a node that hangs leaves time to try another one.
+   * The timeout of one renewal attempt. A distant node gets twice its latency, but at most half of the time that is
+   * left. With a larger share, two nodes that hang would leave too little time for the third.
    */
   private get renewalTimeoutMs(): number {
     const leftMs = this.stopAt - leaseNow();
-    return Math.max(
-      leftMs / 3,
-      Math.min(2 * this.latencyMs, leftMs * RENEWAL_TIMEOUT_SHARE_MAX),
-      RENEWAL_TIMEOUT_MS_MIN,
-    );
+    return Math.max(leftMs / 3, Math.min(2 * this.latencyMs, leftMs / 2), RENEWAL_TIMEOUT_MS_MIN);
   }
 
   private async watch(ref: boolean): Promise<void> {
