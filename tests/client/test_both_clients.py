@@ -17,6 +17,7 @@ from asgiref.sync import async_to_sync
 from simpul import AsyncSimpul, NoAnswer, Simpul, SimpulError
 from simpul.common import clock
 from simpul.errors import BY_CODE
+from simpul.transport.call import Call
 from simpul.transport.nodes import FIRST_REFRESH_S
 
 from tests.harness.clients.client_clock import LEASE_S
@@ -277,3 +278,15 @@ async def test_nodes_are_listed_right_after_a_long_wait(program, front, monkeypa
     held = await one.do(one.sp.lock("a", ttl=600, wait=60).acquire)
     await asyncio.to_thread(wait_until, lambda: server.was_asked_for_nodes, "GET /nodes")
     await one.do(held.release)
+
+
+@pytest.mark.parametrize(("path", "connections"), [("/lock/renew", 2), ("/cache/put", 1)])
+async def test_node_list_request_spares_the_only_connection_after_a_renewal(
+    program, front, monkeypatch, path: str, connections: int
+) -> None:
+    monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 0)
+    server = front()
+    client = program(server.url)
+    await client.do(client.sp._call, Call(path, b"{}"))
+    await asyncio.to_thread(wait_until, lambda: server.was_asked_for_nodes, "GET /nodes")
+    assert len(server.opened) == connections

@@ -117,6 +117,22 @@ test("the wait for a lock does not count as latency", async () => {
   assert.deepEqual(await renewalTimeouts({ waited: 300, acquire: 1, renewal: 1 }), [16, 16]);
 });
 
+for (const [path, expected] of [
+  ["/lock/renew", 2],
+  ["/cache/put", 1],
+]) {
+  test(`the request for the node list after ${path} uses connection number ${expected}`, async (t) => {
+    t.mock.method(internals("transport/nodes").Nodes.prototype, "isRefreshDue", () => true);
+    const adopt = t.mock.method(internals("transport/nodes").Nodes.prototype, "adopt");
+    const connect = t.mock.method(internals("transport/pool").Pool.prototype, "connect");
+    const listNodes = () => ({ nodes: [] });
+    const { address } = await mockNode(t, () => [200, {}], listNodes);
+    await client(t, { urls: address }).sp.call(path, {});
+    await until(() => adopt.mock.callCount() === 1);
+    assert.equal(connect.mock.callCount(), expected);
+  });
+}
+
 test("a client may leave the one node that it was given, but not a load balancer", (t) => {
   const { Nodes } = internals("transport/nodes");
   t.mock.method(Math, "random", () => 0);
