@@ -3,6 +3,7 @@
 import asyncio
 import json
 import math
+from contextlib import nullcontext
 from types import SimpleNamespace
 from typing import Any
 
@@ -10,7 +11,7 @@ import pytest
 from simpul import AsyncSimpul
 from simpul.aio.connections import Connections
 from simpul.common import clock
-from simpul.errors import FieldInvalid
+from simpul.errors import FieldInvalid, LockLost
 from simpul.transport.call import Call
 from simpul.transport.response_errors import ConnectionFailed
 
@@ -128,6 +129,21 @@ async def test_two_hanging_nodes_leave_time_for_a_third_after_a_slow_acquire(dis
         distant.round_trip_s, distant.hanging_nodes = 0.24, 2
         await asyncio.sleep(12)
         held.check()
+
+
+@pytest.mark.parametrize(
+    ("round_trips", "hanging_nodes", "is_kept"), [(10, 0, False), (30, 0, True), (20, 1, False), (30, 1, True)]
+)
+async def test_lease_length_that_a_renewal_on_a_new_tls_connection_needs(
+    distant: DistantNodes, round_trips: int, hanging_nodes: int, is_kept: bool
+) -> None:
+    """docs/operate/install.md advises thirty round trips."""
+    ttl = round_trips * distant.round_trip_s
+    with nullcontext() if is_kept else pytest.raises(LockLost):
+        async with AsyncSimpul(URLS) as sp, sp.lock("a", ttl=ttl):
+            distant.round_trip_s *= 3  # the handshakes of TCP and TLS, and then the request
+            distant.hanging_nodes = hanging_nodes
+            await asyncio.sleep(2 * ttl)
 
 
 async def test_get_many_of_1000_keys_takes_four_round_trips_with_four_requests_at_once(distant: DistantNodes) -> None:
