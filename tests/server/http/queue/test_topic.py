@@ -33,9 +33,9 @@ def test_delivery_carries_the_attributes_of_the_message(node: NodeProcess, topic
 
 
 def test_expired_message_is_removed_automatically(node: NodeProcess, topic: str) -> None:
-    publish(node, topic, "short", ttl_ms=50)
-    publish(node, topic, "long")
-    wait_until(lambda: state(node, topic)["expired"] == 1, "the owner to end a life, though nobody consumes")
+    # One request publishes both, because a topic that became empty in between would lose its counters.
+    node.ok("/queue/publish", topic=topic, messages=[{"data": "short", "ttl_ms": 50}, {"data": "long"}])
+    wait_until(lambda: state(node, topic)["expired"] == 1, "the message to expire without a consumer")
     assert state(node, topic)["ready"] == 1
 
 
