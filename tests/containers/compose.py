@@ -339,6 +339,26 @@ def test_restore_works_with_appendonly_in_a_configuration_file(checkout: Checkou
         assert int(checkout.run(f"docker exec {SEPARATE_REDIS} redis-cli dbsize")) > 0
 
 
+def test_restore_accepts_a_redis_that_is_still_loading_its_append_only_file(checkout: Checkout) -> None:
+    """Meanwhile, Redis reports that file as off."""
+    command = "sh -c 'echo appendonly yes >> /data/own.conf; exec redis-server /data/own.conf --dir /data'"
+    in_redis = f"docker exec {SEPARATE_REDIS}"
+    fill = "for n = 1, 500000 do redis.call('incr', 'counter') end"
+    with separate_redis(checkout, command) as restore:
+        checkout.run(f"{in_redis} redis-cli eval {shlex.quote(fill)} 0")
+        checkout.run(f"{in_redis} sh -c 'echo key-load-delay 500 >> /data/own.conf'")
+        checkout.run(f"docker restart {SEPARATE_REDIS}")
+        wait_until(lambda: "LOADING" in checkout.run(f"{in_redis} redis-cli dbsize || true"), "a loading Redis")
+        checkout.run(restore)
+        assert checkout.run(f"{in_redis} redis-cli exists counter") == "0"
+
+
+def test_restore_names_the_previous_data_if_redis_does_not_start(checkout: Checkout) -> None:
+    command = "sh -c '! ls /data/before-restore-* && exec redis-server --dir /data --appendonly yes'"
+    with separate_redis(checkout, command) as restore:
+        assert re.search(r"/data/before-restore-\d{4}-", checkout.run(f"! {restore}"))
+
+
 def test_cron_line_rotates_downloads_only_after_a_successful_backup(checkout: Checkout, tmp_path: Path) -> None:
     (tmp_path / "simpul").symlink_to(checkout.folder)
     downloads = tmp_path / "simpul-backups"
