@@ -37,6 +37,23 @@ test("purge and redrive split 1,500 ids, and an error says how many were done", 
   await assert.rejects(topic.purge(around("d", "")), ({ fields }) => fields.purged === 1);
 });
 
+for (const [operation, field] of Object.entries({ purge: "purged", redrive: "redriven", kick: "kicked" })) {
+  test(`an error of ${operation} says that nothing was changed only if no earlier request had an effect`, async (t) => {
+    const claim = "Nothing was changed.";
+    const refusal = { code: "field_invalid", detail: `Refused. ${claim}`, action: `Correct it. ${claim}`, retry: "no" };
+    for (const done of [0, 7]) {
+      const success = { [field]: done, left: 0 };
+      const { address } = await mockNode(t, ({ body }) => (body.ids.length > 1 ? [200, success] : [400, refusal]));
+      const topic = client(t, { urls: address }).sp.topic("t");
+      const error = await topic[operation](range(1001).map(String)).catch((thrown) => thrown);
+      assert.deepEqual([error.code, error.fields[field] ?? 0], ["field_invalid", done]);
+      for (const text of [error.message, error.detail, error.action, error.fields.detail, error.fields.action]) {
+        assert.equal(text.includes(claim), done === 0, text);
+      }
+    }
+  });
+}
+
 test("kick needs ids, and makes only those messages ready", async (t) => {
   const topic = client(t).sp.topic("kicked");
   await topic.publishMany([..."abc"].map((id) => ({ data: 1, id, delayMs: 3_600_000 })));

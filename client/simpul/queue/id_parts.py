@@ -6,9 +6,9 @@ from collections.abc import Iterable
 
 from simpul.common.require_list import require_list
 from simpul.error import SimpulError
+from simpul.transport.earlier_attempts import restate_effect
 
 _IDS_MAX = 1000
-_NO_CHANGE = " Nothing was changed."
 
 
 def parts_of(ids: Iterable[str]) -> list[list[str]]:
@@ -23,11 +23,6 @@ def parts_of(ids: Iterable[str]) -> list[list[str]]:
 def add_progress(error: SimpulError, field: str, done: int) -> None:
     """Let an error say what the earlier requests of its call have done. `field`: purged, redriven or kicked."""
     if done:
-        drop_no_change_claim(error)
+        restate_effect(error)
         detail = f"{done} message(s) were {field}, and then a request failed: {error.detail}"
         error._reword(detail, fields={**error.fields, field: done})
-
-
-def drop_no_change_claim(error: SimpulError) -> None:
-    """A node says that one request changed nothing. That is untrue of a call whose earlier requests succeeded."""
-    error._reword(error.detail.replace(_NO_CHANGE, ""), error.action.replace(_NO_CHANGE, ""))

@@ -34,9 +34,9 @@ from simpul.error import SimpulError
 from simpul.errors import FieldUnknown, JournalFull, MessageUnknown, ScopeMissing, StoreNearlyFull, TopicUnknown
 from simpul.queue import schedules, topic_admin, topic_settings, topic_status
 from simpul.queue.hints import Hints
-from simpul.queue.id_parts import drop_no_change_claim
 from simpul.queue.message import Source
 from simpul.transport.call import Flow, call
+from simpul.transport.earlier_attempts import restate_effect
 from simpul.transport.request_id import new_request_id
 
 _log = logging.getLogger("simpul")
@@ -551,9 +551,7 @@ def importing(topic: Source, file: IO[bytes], progress: Progress | None, hints: 
         yield from _import_file(run, file, topic.name)
     except SimpulError as error:
         if run.has_changed_topic:
-            drop_no_change_claim(error)
-            if not is_file_error(error):
-                error._reword(f"{error.detail} {_PARTLY_IMPORTED}")
+            restate_effect(error, "" if is_file_error(error) else _PARTLY_IMPORTED)
         raise
     return run.summary
 

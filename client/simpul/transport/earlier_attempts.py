@@ -27,7 +27,7 @@ def allow_for_earlier_attempt(call: Call, error: SimpulError) -> None:
         return
     if error.retry == "later":
         error.retry = "same-id"
-    _state_effect(error, _MAY_HAVE_RUN)
+    restate_effect(error, _MAY_HAVE_RUN)
 
 
 def allow_for_published_part(error: SimpulError, published: int, total: int, *, has_ids: bool) -> None:
@@ -40,10 +40,11 @@ def allow_for_published_part(error: SimpulError, published: int, total: int, *, 
         return
     if error.retry == "later" and not has_ids and not _is_script_verdict(error):
         error.retry = "same-id"
-    _state_effect(error, f"Earlier requests of this call have published {published} of the {total} messages.")
+    restate_effect(error, f"Earlier requests of this call have published {published} of the {total} messages.")
 
 
-def _state_effect(error: SimpulError, effect: str) -> None:
+def restate_effect(error: SimpulError, effect: str = "") -> None:
+    """Removes a node's claim that the request had no effect, and appends the sentence `effect` to the detail."""
     detail = f"{without_no_effect_claim(error.detail)} {effect}".strip()
     action = without_no_effect_claim(error.action)
     corrected = {"detail": detail, "action": action, "retry": error.retry}

@@ -27,7 +27,7 @@ def test_1500_ids_are_split_and_an_error_says_how_many_were_done(sp: Simpul, nam
     with pytest.raises(SimpulError, match=f"^1 message.* were {field}") as raised:
         getattr(topic, operation)(ids=["c", *ABSENT, ""])
     assert (raised.value.code, raised.value.fields[field], topic.status().dead) == ("field_invalid", 1, 0)
-    assert "Nothing was changed" not in str(raised.value)
+    assert "Nothing was changed" not in f"{raised.value} {raised.value.fields}"
 
 
 def test_redrive_by_reason_finds_letters_that_wait_for_their_key(sp: Simpul, name) -> None:

@@ -1,10 +1,9 @@
 /** Splits the ids of a purge, a redrive or a kick into requests. */
 
 import { SimpulError } from "../common/errors";
+import { withoutNoEffectClaim } from "../transport/earlier-attempts";
 
 export const IDS_MAX = 1000;
-/** A node says this of one request. It is untrue of a call whose earlier requests succeeded. */
-const NO_CHANGE = " Nothing was changed.";
 
 /** At least one request. No id is in two of them, or a message that dies again could be redriven twice. */
 export function partsOf<Request extends { ids?: string[] | null }>(request: Request): Request[] {
@@ -20,9 +19,9 @@ export function partsOf<Request extends { ids?: string[] | null }>(request: Requ
 /** The error with what the earlier requests of its call have done. */
 export function withProgress(error: unknown, field: "purged" | "redriven" | "kicked", done: number): unknown {
   if (!done || !(error instanceof SimpulError)) return error;
-  const detail = `${done} message(s) were ${field}, and then a request failed: ${error.detail.replace(NO_CHANGE, "")}`;
-  const action = error.action.replace(NO_CHANGE, "");
-  const extended = new SimpulError(error.code, detail, action, { ...error.fields, [field]: done });
+  const detail = `${done} message(s) were ${field}, and then a request failed: ${withoutNoEffectClaim(error.detail)}`;
+  const action = withoutNoEffectClaim(error.action);
+  const extended = new SimpulError(error.code, detail, action, { ...error.fields, detail, action, [field]: done });
   extended.isRepeat = error.isRepeat;
   return extended;
 }
