@@ -137,7 +137,11 @@ class Redrive:
         response = msgspec.json.decode((yield call(request)).body, type=Redriven)
         self._redriven += response.redriven
         self.left = response.left
-        self._hints.warning(response.warning)
+        is_only_about_overflow = not (response.refused or response.blocked or response.child_topics)
+        if ids and is_only_about_overflow:  # a program may redrive thousands of letters one by one
+            self._hints.warning_once(response.warning)
+        else:
+            self._hints.warning(response.warning)
         return response
 
     def _warn(self, skipped: Skipped) -> None:

@@ -1,11 +1,13 @@
-"""Hints about other queues stay out of the logs of programs that have missed nothing, and do not repeat per job."""
+"""Hints stay out of the logs of programs that have missed nothing, do not repeat per job, and delay no command."""
 
 from collections.abc import Callable
 
+import httpx2
 import pytest
 
 from tests.client.worker.program.shop import Shop, log_at_exit
-from tests.harness.support import wait_until
+from tests.harness.network.scripted_server import Request, ScriptedServer, json_response
+from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -107,3 +109,51 @@ def test_redrive_still_warns_of_moved_letters_after_the_subscriptions_were_liste
     shop.topic.subscribe("archive")
     (line,) = log_of(shop, "topic.status()\ntopic.redrive()")
     assert f"{shop.topic.name}-dead" in line
+
+
+@pytest.mark.parametrize("language", ["python", "javascript"])
+def test_redriving_letters_one_by_one_in_a_full_topic_logs_at_most_once(
+    shop: Shop, run_javascript: Callable[[str], str], language: str
+) -> None:
+    shop.topic.configure(max_length=1, overflow="drop_oldest")
+    for job_id in "abcde":
+        shop.topic.publish(1, id=job_id)
+        shop.topic.consume(visibility=600)[0].bury("broken")
+    if language == "python":
+        log = log_of(shop, "for job_id in 'abcde': topic.redrive(ids=[job_id])")
+    else:
+        log = run_javascript(f"""
+            import {{ Simpul }} from "simpul";
+            const sp = new Simpul({{ timeoutMs: 60_000, log: {{ warn: console.log }} }});
+            for (const id of "abcde") await sp.topic("{shop.topic.name}").redrive([id]);
+            await sp.close();
+        """).splitlines()
+    assert shop.topic.status().ready == 5
+    assert len(log) <= 1
+
+
+def forward(node: NodeProcess, request: Request) -> bytes:
+    url = node.url + request.path
+    response = httpx2.request(request.method, url, content=request.body, trust_env=False, timeout=DEADLINE_S)
+    return json_response(response.json(), status=response.status_code)
+
+
+@pytest.mark.parametrize("command", ["kick", "cancel"])
+def test_command_that_has_succeeded_does_not_retry_for_a_hint(shop: Shop, node: NodeProcess, command: str) -> None:
+    def fail_afterwards(request: Request) -> bytes:
+        return forward(node, request) if request.path == f"/queue/{command}" else json_response({}, status=502)
+
+    shop.topic.publish(1, id="j", delay=3600)
+    with ScriptedServer(fail_afterwards) as proxy:
+        log_at_exit(shop.python("", "-m", "simpul", "queue", command, shop.topic.name, "j", SIMPUL_URL=proxy.url))
+    assert len(proxy.requests) <= 2
+
+
+def test_kick_of_many_plain_messages_makes_no_request_for_each(shop: Shop, node: NodeProcess) -> None:
+    ids = [f"reminder-{number}" for number in range(100)]
+    for job_id in ids:
+        shop.topic.publish(1, id=job_id, delay=3600)
+    with ScriptedServer(lambda request: forward(node, request)) as proxy:
+        log_at_exit(shop.python("", "-m", "simpul", "queue", "kick", shop.topic.name, *ids, SIMPUL_URL=proxy.url))
+    assert shop.topic.status().ready == 100
+    assert len(proxy.requests) < 10

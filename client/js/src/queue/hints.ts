@@ -31,7 +31,13 @@ function isKnown(log: Logger, topic: string, elsewhere: Schemas["Elsewhere"]): b
 }
 
 /** A program may know of the other queues and call in a loop, so each hint about them is logged once. */
-export function logHints(log: Logger, operation: string, request: Addressed, response: Hints): void {
+export function logHints(
+  log: Logger,
+  operation: string,
+  request: Addressed,
+  response: Hints,
+  { warnsOnce = false } = {},
+): void {
   const { topic = "", subscription } = request;
   const { elsewhere, warning } = response;
   if (subscription) noteSubscriptions(log, topic, [subscription]);
@@ -41,7 +47,7 @@ export function logHints(log: Logger, operation: string, request: Addressed, res
   }
   if (!warning) return;
   // A cancel is about one job, and a program may cancel thousands.
-  if (operation === "cancel") log.warnOnce(`${operation}(): ${warning}`);
+  if (warnsOnce || operation === "cancel") log.warnOnce(`${operation}(): ${warning}`);
   else log.warn(`${operation}(): ${warning}`);
 }
 

@@ -23,7 +23,9 @@ export async function redrive(transport: Transport, request: Schemas["RedriveReq
     const response = await transport.post("/queue/redrive", { ...part, request_id: newRequestId() });
     total.redriven += response.redriven;
     total.left = response.left;
-    logHints(transport.log, "redrive", part, response);
+    // A program may redrive thousands of letters one by one.
+    const isOnlyAboutOverflow = !response.refused && !response.blocked && !response.child_topics;
+    logHints(transport.log, "redrive", part, response, { warnsOnce: Boolean(part.ids) && isOnlyAboutOverflow });
     return response;
   };
   try {

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
 
 _EXPLAINED_MAX = 100
-"""The most ids of one kick that are explained. Each takes a request."""
+"""The most ids of one kick that are explained. Each may take a request."""
 
 
 def describe_wait(step: Step) -> str:
@@ -27,12 +27,12 @@ def describe_wait(step: Step) -> str:
     return f"signal {' or '.join(map(compact, step.signals or [step.name]))}{until}"
 
 
-def explain_kick(source: Topic, ids: tuple[str, ...]) -> int:
+def explain_kick(source: Topic, ids: list[str], kicked: int) -> int:
     """Prints what still holds these jobs. Returns how many are delayed by `key_rate`, which a kick does not count."""
     status = status_for_hint(source)
     if status is None:
         return 0
-    jobs = _find_all(source, list(dict.fromkeys(ids))[:_EXPLAINED_MAX])
+    jobs = _find_all(source, ids)
     pending = [job for job in jobs if job.state in ("ready", "delayed", "waiting", "inflight")]
     rate_held = 0
     for job in pending:
@@ -45,9 +45,29 @@ def explain_kick(source: Topic, ids: tuple[str, ...]) -> int:
         elif has_key_rate and job.state != "inflight":
             rate_held += job.state == "delayed"
             echo(f"simpul: {job.id} runs only when key_rate allows it. A kick does not lift that limit", err=True)
-    if pending and status.consume_paused:
+    if (kicked or pending) and status.consume_paused:
         echo(f"simpul: deliveries of {source.name} are paused, so no job starts until you resume them", err=True)
     return rate_held
+
+
+def ids_to_explain(source: Topic, given_ids: tuple[str, ...]) -> list[str]:
+    """Leaves out the messages that have neither an ordering key nor a wait, which saves a request for each.
+
+    Call it before the kick, because a peek shows the waits only of delayed jobs.
+    """
+    from simpul.api_types import PeekedPage, PeekRequest  # noqa: PLC0415
+    from simpul.transport.call import call  # noqa: PLC0415
+
+    ids = list(dict.fromkeys(given_ids))[:_EXPLAINED_MAX]
+    if len(ids) == 1:
+        return ids
+    request = PeekRequest(topic=source.name, subscription=source.subscription, ids=ids, max=len(ids), describe=True)
+    try:
+        page = msgspec.json.decode(source._client._call(call(request, is_optional=True)).body, type=PeekedPage)
+    except (SimpulError, msgspec.DecodeError):  # a hint must not prevent the kick
+        return []
+    plain = {peeked.id for peeked in page.messages if not (peeked.message.key or peeked.waits)}
+    return [job_id for job_id in ids if job_id not in plain]
 
 
 def _find_all(source: Topic, ids: list[str]) -> list[Found]:
@@ -57,7 +77,7 @@ def _find_all(source: Topic, ids: list[str]) -> list[Found]:
 
     jobs = []
     for job_id in ids:
-        request = FindRequest(id=job_id, topic=source.name, subscription=source.subscription)
+        request = FindRequest(id=job_id, topic=source.name, subscription=source.subscription, step_results=False)
         try:
             jobs.append(msgspec.json.decode(source._client._call(call(request, is_optional=True)).body, type=Found))
         except MessageUnknown:

@@ -12,7 +12,7 @@ import msgspec
 from simpul.cli.data_input import has_pending_input, single_value
 from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import as_line, compact, echo, one_line
-from simpul.cli.queue_commands.job_waits import describe_wait, explain_kick
+from simpul.cli.queue_commands.job_waits import describe_wait, explain_kick, ids_to_explain
 from simpul.cli.queue_commands.queue_dead_letters import explain_unmatched_ids, print_count
 from simpul.cli.queue_commands.queue_options import check_topic_name, in_utc, subscription_option, topic_of
 from simpul.common.spelling import is_typo_of
@@ -283,9 +283,10 @@ def kick(
     if not ids:
         raise click.UsageError("give the IDs of the messages. `simpul queue peek --state delayed` lists them")
     source, hints = topic_of(topic, subscription, url), PrintedHints(ids)
+    explained = ids_to_explain(source, ids)
     count = source._client._run(kicking(source, ids, hints))
     print_count(source, count, None, hints)
-    rate_held = explain_kick(source, ids)
+    rate_held = explain_kick(source, explained, count)
     explain_unmatched_ids(ids, count + rate_held, "delayed message")
 
 

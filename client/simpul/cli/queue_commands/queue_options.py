@@ -64,9 +64,17 @@ def check_topic_name(source: Topic) -> None:
 
 
 def status_for_hint(source: Topic) -> TopicStatus | None:
+    """The topic's status, or None if it cannot be read at once, for example because the API key may not read it.
+
+    A hint must neither change a command's exit code nor make it wait for retries.
+    """
+    from simpul.queue.topic_settings import read_topic  # noqa: PLC0415
+    from simpul.queue.topic_status import status_of  # noqa: PLC0415
+
+    request = read_topic(source.name, source.subscription).as_optional()
     try:
-        return source.status()
-    except SimpulError:  # the API key may not allow it, and a hint must not change the exit code
+        return status_of(source._client._call(request).body)
+    except SimpulError:
         return None
 
 

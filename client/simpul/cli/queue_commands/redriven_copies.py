@@ -20,7 +20,10 @@ _MOVED_ID = re.compile(r"(?P<original>.+)~[0-9a-f]{12}")
 
 
 def report_copies(source: Topic, ids: tuple[str, ...]) -> None:
-    """Only the first page of a search is read, so that a cancel stays quick in a large topic."""
+    """Prints the unfinished copies of these jobs, each with the command that cancels it.
+
+    Only the first page of a search is read, so that a cancel stays quick in a large topic.
+    """
     status = status_for_hint(source)
     if status is None or not status.settings.get("dead_letter_topic"):
         return
