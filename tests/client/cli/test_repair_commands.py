@@ -286,6 +286,23 @@ def test_resume_names_what_stays_paused_or_says_that_nothing_was(sp: Simpul, nam
     assert queue("resume", topic.name).stderr == ""
 
 
+@pytest.mark.parametrize(("paused", "resumed"), [("publish", "consume"), ("consume", "publish")])
+def test_resume_of_the_side_that_is_not_paused_says_so(name, paused: str, resumed: str) -> None:
+    topic = name()
+    queue("pause", topic, "--only", paused)
+    assert "nothing was resumed" in queue("resume", topic, "--only", resumed).stderr
+    assert queue("resume", topic, "--only", paused).stderr == ""
+
+
+def test_suggested_resume_of_publishing_keeps_deliveries_paused(sp: Simpul, name) -> None:
+    topic = sp.topic(name())
+    topic.subscribe("mails")
+    queue("pause", topic.name)
+    command = queue("resume", topic.name, "--subscription", "mails").stderr.rpartition("simpul queue ")[2]
+    queue(*shlex.split(command))
+    assert (topic.status().publish_paused, topic.status().consume_paused) == (False, True)
+
+
 @pytest.mark.parametrize(
     ("words", "code"),
     [
@@ -377,8 +394,9 @@ def test_kick_names_the_wait_that_it_does_not_end(node: NodeProcess, name, wait:
         node.ok("/queue/suspend", **step, kind="retry")
     else:
         node.ok("/queue/suspend", **step, kind="wait" if wait == "signal" else "sleep", duration_ms=600_000)
-    done = queue("kick", topic, "j")
-    assert done.stdout == "1\n"
+    node.ok("/queue/publish", topic=topic, id="plain", data=1, delay_ms=600_000)
+    done = queue("kick", topic, "plain", "j")
+    assert done.stdout == "2\n"
     assert f'{wait} "s"' in done.stderr
 
 
@@ -421,7 +439,7 @@ def test_cancel_of_a_job_that_is_not_kept_says_that_a_copy_may_run(sp: Simpul, n
     topic = sp.topic(name())
     bury(node, topic.name, "j")
     topic.redrive(to=name())
-    assert "copy may still run" in queue("cancel", topic.name, "j", code=1).stderr
+    assert queue("cancel", topic.name, "j", "k", code=1).stderr.count("copy may still run") == 1
 
 
 def exported(topic: Topic, folder: Path) -> str:

@@ -106,7 +106,11 @@ class PrintedHints(Hints):
         return self._rerun_of_moved_jobs(topic, moved_ids)
 
     def _rerun_of_moved_jobs(self, topic: str, moved_ids: dict[str, str]) -> list[str]:
-        """The redrive needs publishing, and no worker may get a job before its rerun. Present pauses are kept."""
+        """The commands that redrive and rerun these jobs, and leave the pauses as they are now.
+
+        Publishing must be open during the redrive. Deliveries must be paused until the rerun, or a worker would
+        continue a job with its old steps.
+        """
         own = self._own_queue()
         statuses = {
             subscription: status_for_hint(topic_of(own["topic"], subscription, self._context.params["url"]))

@@ -239,13 +239,14 @@ def cancel(
     source, has_failed = topic_of(topic, subscription, url), False
     if key is not None:
         has_failed = not cancel_by_key(source, key, dry_run=dry_run)
+    shared_hints = PrintedHints()
     for message_id in ids:
         hints = PrintedHints([message_id])
         try:
             state = source._client._run(cancel_state(source, message_id, hints))
         except MessageUnknown as error:
             hints.unknown(error)
-            hints.warning(f"if {message_id} died and was redriven with --to, a copy may still run there under a new id")
+            shared_hints.warning("if a job died and was redriven with --to, a copy may still run there under a new id")
             has_failed = True
             continue
         if state in ("cancelled", "cancelling"):

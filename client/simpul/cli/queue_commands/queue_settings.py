@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
 
@@ -15,9 +15,6 @@ from simpul.cli.queue_commands.queue_options import (
     topic_of,
     warn_if_wrong_topic,
 )
-
-if TYPE_CHECKING:
-    pass
 
 _WORDS_FOR_NOTHING = ("none", "null", "nil", "undefined", "false", "off", "''", '""')
 
@@ -181,11 +178,16 @@ def resume(topic: str, only: str | None, subscription: str | None, url: str | No
         unknown = "" if before.exists else ", which has no messages and no settings: check its name"
         where = topic if subscription is None else f"the subscription {subscription} of {topic}"
         hints.warning(f"nothing was paused in {where}{unknown}")
+    elif before and only == "publish" and before.consume_paused and not before.publish_paused:
+        hints.warning("nothing was resumed, because only deliveries are paused")
+    elif before and only == "consume" and before.publish_paused and not before.consume_paused:
+        hints.warning("nothing was resumed, because only publishing is paused")
     if subscription is None:
         return
     whole_topic = status_for_hint(topic_of(topic, None, url))
     if whole_topic and whole_topic.publish_paused:
-        hints.warning(f"publishing to {topic} is still paused. To resume it: {hints.command('resume', topic=topic)}")
+        command = hints.command("resume", topic=topic, only="publish")
+        hints.warning(f"publishing to {topic} is still paused. To resume it: {command}")
 
 
 COMMANDS = (settings, status, pause, resume)
