@@ -13,7 +13,7 @@ from simpul.common.argument_names import explains_arguments
 from simpul.common.payload import Data
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.common.warn_once import warn_once
-from simpul.queue import topic_admin, topic_status, transfer
+from simpul.queue import topic_admin, topic_export, topic_import, topic_status
 from simpul.queue.hints import Hints, elsewhere_in, note_subscriptions
 from simpul.queue.kick import kicking
 from simpul.queue.purge import Purge
@@ -199,7 +199,7 @@ class AsyncTopicAdmin(Generic[Data]):
 
         Pause it first, or messages that move meanwhile may be missing. `progress` gets the number of messages so far.
         """
-        return await self._client._run(transfer.exporting(self, file, progress))
+        return await self._client._run(topic_export.exporting(self, file, progress))
 
     async def import_from(self, file: IO[bytes], *, progress: Callable[[int], object] | None = None) -> Imported:
         """Read a file of `export_to` into this topic, which gets the settings of the file.
@@ -207,4 +207,4 @@ class AsyncTopicAdmin(Generic[Data]):
         Deliveries are paused until the whole file is stored. After an error, call it again: messages that are there
         already are skipped. Raises ValueError for a line that cannot be read.
         """
-        return await self._client._run(transfer.importing(self, file, progress))
+        return await self._client._run(topic_import.importing(self, file, progress))

@@ -14,7 +14,7 @@ from simpul.common.argument_names import explains_arguments
 from simpul.common.payload import Data
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.common.warn_once import warn_once
-from simpul.queue import topic_admin, topic_status, transfer
+from simpul.queue import topic_admin, topic_export, topic_import, topic_status
 from simpul.queue.hints import Hints, elsewhere_in, note_subscriptions
 from simpul.queue.kick import kicking
 from simpul.queue.purge import Purge
@@ -200,7 +200,7 @@ class TopicAdmin(Generic[Data]):
 
         Pause it first, or messages that move meanwhile may be missing. `progress` gets the number of messages so far.
         """
-        return self._client._run(transfer.exporting(self, file, progress))
+        return self._client._run(topic_export.exporting(self, file, progress))
 
     def import_from(self, file: IO[bytes], *, progress: Callable[[int], object] | None = None) -> Imported:
         """Read a file of `export_to` into this topic, which gets the settings of the file.
@@ -208,4 +208,4 @@ class TopicAdmin(Generic[Data]):
         Deliveries are paused until the whole file is stored. After an error, call it again: messages that are there
         already are skipped. Raises ValueError for a line that cannot be read.
         """
-        return self._client._run(transfer.importing(self, file, progress))
+        return self._client._run(topic_import.importing(self, file, progress))

@@ -11,7 +11,7 @@ from simpul import Simpul, SimpulError, Topic
 from simpul.cli.main import cli
 from simpul.cli.queue_commands import queue_options
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory
-from simpul.queue.transfer import importing
+from simpul.queue.topic_import import importing
 
 from tests.client.api_keys import create_key
 from tests.harness.support import NodeProcess, wait_until

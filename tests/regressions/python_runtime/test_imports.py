@@ -57,3 +57,9 @@ def test_public_types_stay_in_the_modules_of_the_public_classes(shop, version, t
     assert "Published" in json.loads(names)["simpul.blocking.topic"]
     log_at_exit(shop.python(IMPORT_NAMES, "shop.py", NAMES=names))
     assert sorted(shop.ledger()) == []
+
+
+def test_names_of_export_and_import_stay_in_the_transfer_module(shop):
+    names = "Exported Imported Progress FORMAT LATEST_FORMAT exporting importing is_file_error require_export"
+    log_at_exit(shop.python(IMPORT_NAMES, "shop.py", NAMES=json.dumps({"simpul.queue.transfer": names.split()})))
+    assert shop.ledger() == []

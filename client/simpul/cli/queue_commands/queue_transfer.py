@@ -127,7 +127,8 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
     TOPIC also gets the pauses of the file. To keep a pause of your own, stop the workers, import, and pause again.
     """
     from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
-    from simpul.queue.transfer import importing, is_file_error, require_export  # noqa: PLC0415
+    from simpul.queue.export_file import require_export  # noqa: PLC0415
+    from simpul.queue.topic_import import importing, is_file_error  # noqa: PLC0415
 
     origin = "standard input" if file.name == "<stdin>" else file.name
     try:

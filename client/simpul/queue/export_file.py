@@ -1,0 +1,180 @@
+"""The file of a topic's export: a stream of JSON lines. Each line is an object with one of these fields:
+
+    simpul_export   the version of the format; the first line
+    queue           the settings of the topic or of a subscription; its messages follow
+    message         as /queue/export shows it, in the order in which it must be stored
+    schedule        as GET /schedules shows it
+    end             the number of messages; without this line the file is cut off
+
+Format 2 adds the `journal` of durable jobs and the `coalesce` of schedules. Format 3 adds waits for one of several
+signals. Format 4 adds cleanups, failed steps and child jobs. Format 5 adds nested steps and the header `simpul-saga`.
+Format 6 adds jobs that wait for several calls at once.
+An export is a stream, so it may begin in format 1, and another line with `simpul_export` raises the format before the
+first job that needs it. A file without them stays readable for earlier releases.
+
+A payload with line breaks has spaces in their place, and `exact` has the whole line as it would be with them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import IO, Any, get_args
+
+import msgspec
+
+from simpul import api_types
+from simpul.api_types import BODY_BYTES_MAX, ImportedMessage
+from simpul.common.saved_text import NotUnicode, arriving_lines
+from simpul.queue import topic_admin
+
+FORMAT = 1
+FORMAT_WITH_JOURNALS = 2
+_FORMAT_WITH_SIGNAL_LISTS = 3
+FORMAT_WITH_CLEANUPS = 4
+_FORMAT_WITH_SAGAS = 5
+LATEST_FORMAT = 6
+_JOURNAL_WEIGHT = 8
+"""A request may have only so many names and texts, and a journal has many for its size."""
+_GZIP_MARK = b"\x1f\x8b"
+_READ_BYTES = 1 << 16
+_LINE_BYTES_MAX = 16 * BODY_BYTES_MAX
+_ON_ONE_LINE = bytes.maketrans(b"\r\n", b"  ")
+
+
+class QueueLine(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
+    subscription: str | None
+    settings: dict[str, Any]
+    idle_ms: int | None = None
+
+
+class _Message(ImportedMessage, forbid_unknown_fields=True):
+    """A misspelt field must not be dropped silently."""
+
+
+class Line(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
+    simpul_export: int | None = None
+    queue: QueueLine | None = None
+    message: _Message | None = None
+    schedule: api_types.Schedule | None = None
+    end: int | None = None
+    exact: str | None = None
+
+
+def encode_line(**content: Any) -> bytes:
+    exact = msgspec.json.encode(content)
+    flat = exact.translate(_ON_ONE_LINE)
+    if flat != exact:
+        flat = b'%b,"exact":%b}' % (flat[:-1], msgspec.json.encode(exact.decode()))
+    return flat + b"\n"
+
+
+def without_none(record: msgspec.Struct) -> dict[str, Any]:
+    fields = msgspec.structs.asdict(record)
+    return {name: value for name, value in fields.items() if name == "next_ms" or value not in (None, msgspec.UNSET)}
+
+
+def format_of(message: api_types.ExportedMessage) -> int:
+    journal = message.journal
+    if journal and journal.concurrent_waits:
+        return LATEST_FORMAT
+    if "simpul-saga" in (message.headers or ()) or (journal and any(step.nested for step in journal.steps)):
+        return _FORMAT_WITH_SAGAS
+    if "cleanup-cause" in (message.headers or ()):  # earlier releases would run the cleanups of a job all at once
+        return FORMAT_WITH_CLEANUPS
+    if journal is None:
+        return FORMAT
+    if journal.cleanups or any(step.failed_attempts or step.children for step in journal.steps):
+        return FORMAT_WITH_CLEANUPS
+    return _FORMAT_WITH_SIGNAL_LISTS if any(step.signals for step in journal.steps) else FORMAT_WITH_JOURNALS
+
+
+def _chunks(file: IO[bytes]) -> Iterator[bytes]:
+    unbroken, is_first = 0, True
+    while chunk := getattr(file, "read1", file.read)(_READ_BYTES):
+        if isinstance(chunk, str):
+            raise TypeError('file: open it for bytes, as with open(path, "rb")')
+        if is_first and chunk.startswith(_GZIP_MARK):
+            raise ValueError("the file is compressed: pass it through `gunzip -c`")
+        is_first = False
+        unbroken = 0 if b"\n" in chunk else unbroken + len(chunk)
+        if unbroken > _LINE_BYTES_MAX:
+            raise ValueError(f"a line has more than {_LINE_BYTES_MAX} bytes, which no line of an export has")
+        yield chunk
+
+
+def _numbered(file: IO[bytes]) -> Iterator[tuple[int, str]]:
+    lines = (line for some in arriving_lines(_chunks(file), keeps_blank=True) for line in some)
+    try:
+        yield from ((number, line) for number, line in enumerate(lines, 1) if line.strip())
+    except NotUnicode as error:
+        raise ValueError(f"{error}: save the file as UTF-8") from None
+
+
+def _check_format(number: int, text: str) -> None:
+    try:
+        version = msgspec.json.decode(text)["simpul_export"]
+    except (ValueError, TypeError, KeyError, RecursionError):
+        raise ValueError(
+            f"line {number} is not the beginning of an export. To publish lines of data, use `simpul queue publish`"
+        ) from None
+    if version not in range(FORMAT, LATEST_FORMAT + 1):
+        raise ValueError(
+            f"line {number}: the file has format {version}, and this release reads up to {LATEST_FORMAT}. "
+            "Use a newer one"
+        )
+
+
+def _read(number: int, text: str) -> Line:
+    try:
+        line = msgspec.json.decode(text, type=Line)
+        if line.exact is not None:
+            exact, given = (msgspec.json.decode(source) for source in (line.exact, text))
+            # Somebody may have edited the line.
+            if given == {**exact, "exact": line.exact}:
+                line = msgspec.json.decode(line.exact, type=Line)
+    except (ValueError, TypeError, RecursionError) as error:
+        raise ValueError(f"line {number} is not a valid export line: {error}") from None
+    if sum(part is not None for part in (line.simpul_export, line.queue, line.message, line.schedule, line.end)) != 1:
+        raise ValueError(f"line {number} must have exactly one of queue, message, schedule and end")
+    if line.message is not None and line.message.state not in get_args(topic_admin.State):
+        states = ", ".join(get_args(topic_admin.State))
+        raise ValueError(f"line {number}: the state {line.message.state!r} is none of {states}")
+    return line
+
+
+def read_lines(file: IO[bytes], topic: str = "") -> Iterator[tuple[int, Line, int]]:
+    """Each line after the first, with its number and size. Raises ValueError unless the file is one whole export.
+
+    Children of the exported topic move to `topic` with their parents.
+    """
+    lines = _numbered(file)
+    number, text = next(lines, (0, ""))
+    if not text:
+        raise ValueError("the file is empty")
+    _check_format(number, text)
+    exported_topic = msgspec.json.decode(text).get("topic")
+    for number, text in lines:
+        line = _read(number, text)
+        if line.simpul_export is not None:
+            _check_format(number, text)
+            continue
+        for step in line.message.journal.steps if line.message and line.message.journal else ():
+            if step.children and step.children.topic == exported_topic:
+                step.children.topic = topic
+        yield number, line, len(text.encode()) * (_JOURNAL_WEIGHT if line.message and line.message.journal else 1)
+        if line.end is not None:
+            if (more := next(lines, None)) is not None:
+                raise ValueError(f"line {more[0]} follows the end of the export. Import one file at a time")
+            return
+    raise ValueError(f"the file is cut off after line {number}: the last line of an export has `end`. Export it again")
+
+
+def require_export(file: IO[bytes]) -> None:
+    """Reads a file to its end and goes back. Raises ValueError if it is damaged. A pipe can be read only once, so it
+    passes.
+    """
+    if file.seekable():
+        start = file.tell()
+        for _ in read_lines(file):
+            pass
+        file.seek(start)
