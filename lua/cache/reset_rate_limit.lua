@@ -1,5 +1,5 @@
---- cache.reset_rate_limit: forget the admissions and reservations of a sliding window.
--- Promises: the next cost finds an empty window. A retry does not forget what was admitted since.
+--- cache.reset_rate_limit: forget the calls that a rate limit has counted or reserved.
+-- Promises: the full limit is available again. A retry of this request does not reset the limit a second time.
 -- KEYS: fence rate_window outcome?
 -- Replies:
 --   OK found?:text: the window is empty now. found is 1 if it had a log, else 0. Outcomes of earlier releases lack this value
