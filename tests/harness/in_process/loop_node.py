@@ -77,12 +77,18 @@ class LoopNode(HttpNode):
         await serving
         listener.close()
 
+    def _is_ready(self) -> bool:
+        try:
+            return self.get("/readyz").status == 200
+        except OSError:  # a short timeout of the test can close this connection while the start keeps the node busy
+            return False
+
     def start(self) -> "LoopNode":
         require_slow("starts a node")
         self._collections.begin()
         self._thread.start()
         assert self._is_up.wait(START_MOST_S)
-        wait_until(lambda: self.get("/readyz").status == 200, "the node to be ready", START_MOST_S)
+        wait_until(self._is_ready, "the node to be ready", START_MOST_S)
         return self
 
     def stop(self) -> None:
