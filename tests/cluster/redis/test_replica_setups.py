@@ -171,6 +171,7 @@ def test_check_and_node_warn_of_a_loss_if_info_hides_the_replicas(tmp_path: Path
 def test_a_redis_without_replicas_gets_one_line_in_the_check_and_no_warning(tmp_path: Path) -> None:
     with primary_with(tmp_path, ()) as (primary, replica):
         ask(primary, "CONFIG", "SET", "appendonly", "yes", "appendfsync", "always")
+        wait_until(lambda: ask(primary, "INFO")["aof_base_size"] > 0, "the first rewrite, of which the check warns")
         with_replica = checked(primary.url)[1]
         assert "no replica" not in with_replica
         assert "fail over before you stop its node" in with_replica
