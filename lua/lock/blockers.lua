@@ -57,7 +57,8 @@ if after ~= "" then
   local session_ends = {}
   for at = 1, #page, 2 do
     local waiter, score = page[at], page[at + 1]
-    local session, wanted, permits, _, _, who = WaitQueue.parse_waiter(redis.call("HGET", lock.waiter_info, waiter))
+    local info = redis.call("HGET", lock.waiter_info, waiter) or WaitQueue.evicted_waiter
+    local session, wanted, permits, _, _, who = WaitQueue.parse_waiter(info)
     session_ends[session] = session_ends[session] or tonumber(redis.call("ZSCORE", lock.sessions, session) or 0)
     if session_ends[session] > now_ms then
       show(waiters, waiter, score, who, wanted, wanted == "semaphore" and tonumber(permits) or 1)

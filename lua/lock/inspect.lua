@@ -46,10 +46,13 @@ local mode, limit, count, holders = DescribeHolders.list(lock, now_ms, bytes_max
 local page = redis.call("ZRANGE", lock.waiters, 0, Limits.lock_waiters_shown_max - 1, "WITHSCORES")
 for at = 1, #page, 2 do
   local waiter, joined_us = page[at], page[at + 1]
-  local _, wanted, _, _, _, owner = WaitQueue.parse_waiter(redis.call("HGET", lock.waiter_info, waiter))
-  waiters[#waiters + 1] = owner
-  waiters[#waiters + 1] = wanted
-  waiters[#waiters + 1] = math.max(0, math.floor(now_ms - joined_us / 1000))
+  local info = redis.call("HGET", lock.waiter_info, waiter)
+  if info then -- Redis may have evicted the records
+    local _, wanted, _, _, _, owner = WaitQueue.parse_waiter(info)
+    waiters[#waiters + 1] = owner
+    waiters[#waiters + 1] = wanted
+    waiters[#waiters + 1] = math.max(0, math.floor(now_ms - joined_us / 1000))
+  end
 end
 local forgotten_ms = Tokens.quarantine_left(counter) or 0
 forgotten_ms = math.max(forgotten_ms, (EvictionGuard.evicted_until(lock, now_ms) or 0) - now_ms)

@@ -120,7 +120,8 @@ if has_other_holders then
   local head = redis.call("ZRANGE", lock.waiters, 0, 0, "WITHSCORES")
   local head_waiter, head_score = head[1], head[2]
   if head_waiter and head_waiter ~= waiter then
-    local head_session, head_mode, _, _, _, head_owner = WaitQueue.parse_waiter(redis.call("HGET", lock.waiter_info, head_waiter))
+    local head_record = redis.call("HGET", lock.waiter_info, head_waiter) or WaitQueue.evicted_waiter
+    local head_session, head_mode, _, _, _, head_owner = WaitQueue.parse_waiter(head_record)
     if head_mode == "upgrade" and tonumber(redis.call("ZSCORE", lock.sessions, head_session) or 0) > now_ms then
       return { LOCK_DEADLOCK, head_owner }
     end
@@ -129,7 +130,7 @@ if has_other_holders then
     local session, session_ms = ARGV.session, tonumber(ARGV.session_ms)
     WaitQueue.forget_notice(lock, waiter)
     WaitQueue.keep_session(lock, session, session_ms, now_ms)
-    if not waiter_record then
+    if not (waiter_record and WaitQueue.has_position(lock, waiter)) then
       if head_score then
         redis.call("ZADD", lock.waiters, head_score - 1, waiter)
       else

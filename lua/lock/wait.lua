@@ -144,6 +144,9 @@ if not has_all_turns then
   -- Join the queues, or stay in them. A request that was dropped from one queue moves to the end of all its queues. Otherwise two
   -- requests could have different orders in two queues, and wait for each other.
   local must_join = joined_count < #locks
+  for _, lock in ipairs(locks) do
+    must_join = must_join or not WaitQueue.has_position(lock, waiter)
+  end
   local session_ms = tonumber(ARGV.session_ms)
   local behind = {} -- the id of the request before this one, by the number of the lock
   WaitQueue.keep_session(locks[1], session, session_ms, now_ms)

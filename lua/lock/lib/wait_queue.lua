@@ -54,6 +54,11 @@ function WaitQueue.count_semaphore_waiter(lock, limit)
   redis.call("HSET", lock.waiter_info, limit_field, limit .. " " .. (number + 1))
 end
 
+-- Whether the request is in the sorted set `waiters`. Its record does not prove that, because Redis can evict the set alone.
+function WaitQueue.has_position(lock, waiter)
+  return redis.call("ZSCORE", lock.waiters, waiter) ~= false
+end
+
 -- Appends a request to the queue. Returns the id of the request before it, or "". The score is the time in microseconds, raised
 -- if necessary to exceed the last request's score. So scores are unique, and also show which request is the youngest.
 function WaitQueue.join(lock, waiter)
