@@ -84,7 +84,7 @@ async def convert():
 
 @pytest.fixture(autouse=True)
 def _require_stop_timeout(release: Release | None) -> None:
-    if release and not (release.tree / "client/simpul/worker/stop_timeout.py").exists():
+    if release and not any(release.tree.glob("client/simpul/worker/**/stop_timeout.py")):
         pytest.skip("this release has no stop timeout")
 
 
@@ -136,7 +136,7 @@ def test_forced_exit_spares_the_compressor_behind_a_log_handler(shop: Shop, hand
 
 def test_forced_exit_kills_a_server_that_the_program_has_started_at_import(shop: Shop, release: Release | None) -> None:
     """Jobs may have passed their work to it. Its input is the file of a log handler, but no pipe."""
-    if release and not (release.tree / "client/simpul/worker/job_processes.py").exists():
+    if release and not any(release.tree.glob("client/simpul/worker/**/job_processes.py")):
         pytest.skip("this release kills nothing")
     server = """
 import logging, subprocess
