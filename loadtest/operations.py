@@ -6,6 +6,7 @@ So requests come in waves: the node is stopped while a wave is sent, and then fi
 
 import os
 import signal
+import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
@@ -22,6 +23,7 @@ ROUNDS = 40
 WAVE = 32
 BATCH = 100
 BATCH_WAVE = 4
+IDLE_COMMANDS_MAX = 200
 
 Wave = Callable[[], int]
 """Does one wave of operations, and returns how many that were."""
@@ -34,6 +36,13 @@ class Crowd:
         self.node = node
         self.redis = redis
         self._callers = [stage.enter_context(Caller(node.port, key=key)) for _ in range(WAVE)]
+
+    def is_idle(self) -> bool:
+        """Whether Redis gets few commands for a moment. It gets many while the node counts its topics."""
+        client = self.redis.kept_client()
+        client.config_resetstat()
+        time.sleep(0.2)
+        return sum(stats["calls"] for stats in client.info("commandstats").values()) <= IDLE_COMMANDS_MAX
 
     def ask(self, path: str, wave: Sequence[bodies.Body]) -> list[Any]:
         callers = self._callers[: len(wave)]

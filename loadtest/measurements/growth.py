@@ -98,6 +98,8 @@ def rows_of(stage: Stage, kind: Kind) -> Iterator[list[str]]:
         memory[side] = of_nodes, redis.kept_client().info("memory")["used_memory"]
     bytes_each = [f"{(more - less) / (9 * usual):z,.0f}" for less, more in zip(*memory.values(), strict=True)]
     for title in kind.operations:
+        if kind.build is topics:
+            wait_until(lambda: all(crowd.is_idle() for crowd in crowds.values()), "a count to end", START_MOST_S)
         found = costs_in_turns(stage, crowds, OPERATIONS[title], NAME)
         few, many = ([cost.total_us for cost in costs] for costs in found.values())
         yield [f"{10 * usual:,} {kind.title}: {title}", figure(many), ratio(many, few), *bytes_each]

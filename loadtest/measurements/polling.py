@@ -29,7 +29,6 @@ ROUNDS = 9
 TOPIC = "orders"
 LOCK = "hot"
 WAITERS_AT_ONCE = 20
-IDLE_COMMANDS_MAX = 200
 DAY_MS = 86_400_000
 
 
@@ -43,12 +42,12 @@ class Cluster:
         self._stage = stage
         self._redis = stage.redis()
         self.node = stage.node(self._redis)
-        self._crowd = Crowd(stage, self.node, self._redis)
+        self.crowd = Crowd(stage, self.node, self._redis)
 
     def send_all(self, path: str, requests: Iterable[bodies.Body]) -> None:
         pending = iter(requests)
         while wave := list(islice(pending, WAVE)):
-            self._crowd.ask(path, wave)
+            self.crowd.ask(path, wave)
 
     def add_waiter(self) -> None:
         caller = self._stage.enter_context(Caller(self.node.port))
@@ -206,7 +205,7 @@ DUE_SCHEDULES = Kind(
 
 
 def are_idle(*clusters: Cluster) -> bool:
-    return all(cluster.sample(lambda _: time.sleep(0.2)).commands <= IDLE_COMMANDS_MAX for cluster in clusters)
+    return all(cluster.crowd.is_idle() for cluster in clusters)
 
 
 def rows_of(stage: Stage, smaller: Cluster, larger: Cluster, kind: Kind) -> Iterator[list[str]]:
