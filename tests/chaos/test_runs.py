@@ -8,8 +8,8 @@ import pytest
 from tests.chaos.checked_runs import passes
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["lagging_failover", "restart_with_aof", "cache_is_full"])
-@pytest.mark.first_cases(2)
 def test_guarantees_hold_under_injected_faults(name: str, tmp_path: Path) -> None:
     passes(name, tmp_path)

@@ -79,6 +79,7 @@ def _job_and_schedule(node: NodeProcess) -> None:
     node.ok("/queue/schedule", topic="orders", name="hourly", every_ms=HOUR_MS, data=1)
 
 
+@pytest.mark.first_cases(1)
 def test_now_page_with_a_warning_has_no_axe_violations(device: Page, axe: str) -> None:
     warning = {"detail": "Redis is filling up.", "action": "Add memory.", "page": "/docs/operate/runbook.md"}
     with changed_response(device, "**/cluster", early_warnings=[warning]):
@@ -87,6 +88,7 @@ def test_now_page_with_a_warning_has_no_axe_violations(device: Page, axe: str) -
         assert violations(device, axe) == []
 
 
+@pytest.mark.first_cases(1)
 def test_console_pages_have_no_axe_violations(device: Page, node: NodeProcess, axe: str) -> None:
     found = []
     for names, text in CONSOLE_PAGES.items():
@@ -98,6 +100,7 @@ def test_console_pages_have_no_axe_violations(device: Page, node: NodeProcess, a
     assert not found, "\n".join(found)
 
 
+@pytest.mark.first_cases(1)
 def test_console_dialog_has_no_axe_violations(device: Page, axe: str) -> None:
     open_page(device, "topics", "orders")
     device.get_by_role("button", name="Change settings").click()
@@ -105,6 +108,7 @@ def test_console_dialog_has_no_axe_violations(device: Page, axe: str) -> None:
     assert violations(device, axe) == []
 
 
+@pytest.mark.first_cases(1)
 def test_manual_pages_have_no_axe_violations(device: Page, axe: str) -> None:
     found = []
     for name in MANUAL_PAGES:
@@ -114,6 +118,7 @@ def test_manual_pages_have_no_axe_violations(device: Page, axe: str) -> None:
     assert not found, "\n".join(found)
 
 
+@pytest.mark.first_cases(1)
 def test_wide_content_and_request_panel_have_no_axe_violations(device: Page, axe: str) -> None:
     device.goto("/docs/reference/index.md")
     device.route("**/reference/api.md", lambda route: route.fulfill(body=WIDE_PAGE), times=1)

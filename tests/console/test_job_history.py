@@ -158,6 +158,7 @@ def quoting() -> None:
     raise error
 
 
+@pytest.mark.first_cases(2)
 @pytest.mark.parametrize("fail", [plain, nested, retrying, wrapped, grouped, caught, quoting])
 def test_dead_job_names_its_failed_step_and_explains_the_repairs(page: Page, node: NodeProcess, fail) -> None:
     topic = f"fails-{fail.__name__}"

@@ -84,6 +84,7 @@ def test_sidebar_opens_every_page_with_its_anchors_and_colours_on_a_phone(page: 
         assert page.evaluate(unknown, list(languages)) == [], "add the language to tools/vendor-manual"
 
 
+@pytest.mark.release
 def test_panels_on_a_phone_lead_to_an_endpoint_below_the_header(page: Page) -> None:
     page.set_viewport_size(PHONE)
     page.goto("/docs/index.md")
@@ -146,6 +147,7 @@ def test_copy_button_copies_only_the_commands_on_plain_http(page: Page, node: No
     page.unroute_all(behavior="wait")
 
 
+@pytest.mark.release
 def test_anchor_in_another_case_finds_its_heading(page: Page) -> None:
     page.goto("/docs/operate/runbook.md#SimpulNoLeader")
     expect(page.locator("#simpulnoleader")).to_be_focused()

@@ -39,6 +39,7 @@ def with_subsections(place: str) -> set[str]:
     return {f"{name}#{heading}" for heading in anchors}
 
 
+@pytest.mark.release
 def test_common_queries_have_the_right_section_among_the_first_three(page: Page) -> None:
     open_manual(page)
     page.get_by_role("button", name="Search").click()
@@ -73,8 +74,8 @@ def test_markup_and_patterns_in_a_query_stay_text(page: Page) -> None:
     assert first_sections(page, "(*[\\") == first_sections(page, "锁") == []
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("status", [404, 422])
-@pytest.mark.first_cases(1)
 def test_search_works_without_a_page_that_fails_to_load_and_adds_it_when_reopened(page: Page, status: int) -> None:
     open_manual(page)
     fail_once(page, "flask.md", status)

@@ -139,6 +139,7 @@ def test_dead_letters_show_their_ordering_key_and_those_behind_it_are_redriven(p
         node.ok("/queue/delete", topic=topic)
 
 
+@pytest.mark.first_cases(2)
 @pytest.mark.parametrize("name", ["two  spaces", "it's `id`", '"$HOME"; \\', "`", "<b>é</b>"])
 def test_suggested_command_is_copied_as_the_node_has_quoted_it(page: Page, name: str) -> None:
     words = ["simpul", "keys", "create", "NAME", "--allow", f"queue:read:{name}"]

@@ -17,6 +17,7 @@ def other_keys(node: NodeProcess) -> None:
             client.mset({f"other:{batch}:{number}": 1 for number in range(1000)})
 
 
+@pytest.mark.release
 def test_locks_page_searches_until_it_has_all_locks_and_then_refreshes_them(page: Page, node: NodeProcess) -> None:
     for number in range(10):
         node.ok("/lock/acquire", resource=f"rare-{number}", owner="alice", ttl_ms=600_000)

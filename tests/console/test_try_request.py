@@ -63,6 +63,7 @@ def send(panel: Locator, status: str) -> None:
     expect(panel.get_by_role("status")).to_contain_text(status)
 
 
+@pytest.mark.release
 def test_console_manual_and_openapi_stay_under_the_prefix(page: Page, base_url: str) -> None:
     page.get_by_role("link", name="Cluster", exact=True).click()
     expect(page.get_by_text("leader", exact=True)).to_be_visible()
@@ -123,6 +124,7 @@ def test_examples_work_in_sequence_without_copying_a_value(page: Page, group: st
         expect(panels[name].locator("pre")).not_to_contain_text("false")
 
 
+@pytest.mark.release
 def test_response_changes_neither_edited_bodies_nor_unrelated_examples(page: Page) -> None:
     page.goto(API_PAGE)
     page.on("dialog", lambda dialog: dialog.accept())
@@ -137,6 +139,7 @@ def test_response_changes_neither_edited_bodies_nor_unrelated_examples(page: Pag
     expect(purge.locator("textarea")).to_have_value(re.compile('"topic": "t"'))
 
 
+@pytest.mark.release
 def test_confirmation_opens_only_after_enter_is_released(page: Page) -> None:
     questions: list[str] = []
 
@@ -156,6 +159,7 @@ def test_confirmation_opens_only_after_enter_is_released(page: Page) -> None:
     assert len(questions) == 1
 
 
+@pytest.mark.release
 def test_waiting_request_can_be_stopped(page: Page) -> None:
     page.goto(API_PAGE)
     panel = open_panel(page, "POST /lock/acquire")

@@ -56,6 +56,7 @@ def checkout(tmp_path: Path) -> Iterator[Checkout]:
     copy.shell.close()
 
 
+@pytest.mark.release
 def test_page_works_after_a_first_start_with_a_syntax_error(checkout: Checkout) -> None:
     checkout.run("perl -pi -e 's/local us =/local us ==/' lua/lib/clock.lua")
     assert checkout.restart("...\n...cannot load the scripts: syntax error at lua/lib/clock.lua:...").wait() == 1

@@ -32,6 +32,7 @@ def production() -> Iterator[str]:
         assert not select.select([listener], [], [], 0)[0]
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("words", "count"),

@@ -62,6 +62,7 @@ print((add.s(1, 2) | add.s(4)).delay().get({START_MOST_S}), count.delay("visits"
 """
 
 
+@pytest.mark.release
 def test_a_project_that_follows_both_guides_runs_its_django_and_celery_tasks(tmp_path: Path, nodes: str) -> None:
     project = create_project(tmp_path, 'INSTALLED_APPS += ["shop"]\nTASKS["default"]["OPTIONS"] = {"prefix": "shop"}\n')
     app = page("docs/guide/celery.md").blocks[0].text.replace("localhost:8001,localhost:8002,localhost:8003", nodes)
@@ -86,6 +87,7 @@ print(preparation.enqueue().id, die_once.enqueue("died").id, *(connect.enqueue()
 ONLY_ONCE = 'import os, sys\nif "simpul_worker" in sys.argv: os.mkdir("pid")\n'
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize(
     ("preparation", "in_settings", "expected"),
     [('import builtins\nbuiltins.PREPARED = "yes"\n', "PREPARED\n", "yes"), (ONLY_ONCE, "", None)],

@@ -79,6 +79,7 @@ def test_first_example_runs_the_job_of_its_route(project: Project) -> None:
         wait_until(lambda: sp.get("welcomed:ada"), "the job")
 
 
+@pytest.mark.release
 def test_alembic_creates_the_tables_and_uvicorn_runs_the_jobs_until_sigterm(project: Project) -> None:
     project.sql("DROP SCHEMA public CASCADE; CREATE SCHEMA public")
     project.run("alembic init -t async migrations")

@@ -301,6 +301,7 @@ SCENARIOS = [
 ]
 
 
+@pytest.mark.first_cases(8)
 @pytest.mark.parametrize("scenario", SCENARIOS)
 def test_work_on_the_largest_messages_is_split_into_calls_within_the_budget(
     run: Runner, scenario: Callable[[Runner], None]

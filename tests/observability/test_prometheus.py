@@ -180,7 +180,7 @@ def test_alerts_are_raised_when_a_cluster_is_harmed_and_not_before(watched: Watc
     raised("SimpulNoLeader")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("watched", [IMPATIENT_NODE], ids=["impatient"], indirect=True)
 def test_alerts_are_raised_by_a_worker_and_by_a_holder_that_hang(watched: Watched) -> None:
     """Their programs go on to extend the delivery, and to renew the lock."""
@@ -218,7 +218,7 @@ def run_into_a_deadlock(node: NodeProcess) -> None:
         node.post("/lock/release", {"resource": "a" if owner == "alice" else "b", "owner": owner})
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_alerts_are_raised_by_deadlocks_by_lost_data_and_by_copies_that_are_out_of_date(
     watched: Watched, server: RedisServer
 ) -> None:

@@ -277,7 +277,7 @@ def test_a_task_that_runs_longer_than_the_visibility_timeout(broker, tmp_path):
     assert project.runs()["long"] == runs
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("pool", ["threads", "gevent"])
 def test_a_warm_shutdown_loses_and_repeats_no_task(broker, pool):
     project = broker.project()

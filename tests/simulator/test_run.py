@@ -46,7 +46,7 @@ def _is_varied_and_short(plan: Plan) -> bool:
     return has_programs and len(kinds) >= FAULT_KINDS_MAX and plan.lease_ms < max(ANY_LEASE_MS)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_seed_repeats_a_run_byte_for_byte_with_all_its_faults_and_clients() -> None:
     spec = Spec(next(plans_with(_is_varied_and_short)).seed, with_digest=True)
     (result,) = run_specs([spec], jobs=1)

@@ -28,6 +28,7 @@ def test_sentinel_failover_loses_no_write_when_the_promoted_replica_stalls(tmp_p
     assert_no_violations("stalled", tmp_path)
 
 
+@pytest.mark.release
 def test_sentinel_failover_loses_no_write_when_the_old_primary_keeps_a_replica_in_a_network_partition(tmp_path):
     """0.8.0 kept acknowledging writes on the side of the minority."""
     assert_no_violations("split-of-redis", tmp_path)

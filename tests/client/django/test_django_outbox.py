@@ -102,7 +102,7 @@ def wait_until_done(sp: Simpul, job_id: str) -> None:
     wait_until(is_done, f"the job {job_id}", START_MOST_S)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_committed_tasks_survive_a_killed_caller_an_outage_and_an_emptied_redis(
     project: Path, url: str, redis: RedisServer
 ) -> None:

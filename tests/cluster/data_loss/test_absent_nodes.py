@@ -62,6 +62,7 @@ def restart_leader_and_redis(cluster: TimedCluster, running: list[TimedNode]) ->
     cluster.pass_time(3)
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("dead_node_led", [True, False])
 @on_virtual_time
@@ -96,7 +97,7 @@ def test_a_node_that_returns_after_a_long_pause_counts_again(cluster: TimedClust
     assert acquire_held(other, "bob")["code"] == "lock_quarantine"
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("dead_node_is_old", [True, False])
 @on_virtual_time
 def test_no_node_is_suspended_while_a_member_has_release_0_4_0(cluster: TimedCluster, dead_node_is_old: bool) -> None:

@@ -100,6 +100,7 @@ def test_holds_beyond_one_page_are_restored(cluster: TimedCluster) -> None:
     assert all(renew(leader, grant)["renewed"] for grant in grants)
 
 
+@pytest.mark.first_cases(2)
 @pytest.mark.slow
 @pytest.mark.parametrize("in_replica", [0, 1, 2, 3, 4])
 @on_virtual_time
@@ -161,6 +162,7 @@ def test_a_downgraded_hold_is_restored_beside_the_readers_that_came_since(cluste
     assert holders(one, "r") == ["alice", "bob"]
 
 
+@pytest.mark.first_cases(2)
 @pytest.mark.slow
 @pytest.mark.parametrize("more", [{}, {"mode": "shared"}, {"limit": 1}])
 @pytest.mark.parametrize("names_token", [False, True])

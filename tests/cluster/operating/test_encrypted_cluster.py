@@ -129,7 +129,7 @@ def is_refused(port: int) -> bool:
         return probe.connect_ex(("127.0.0.1", port)) != 0
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_locks_survive_a_restart_of_the_leader_after_a_renewal_without_client_auth(encrypted: Encrypted) -> None:
     key, root = encrypted.make_key("lock:use:"), {"Authorization": f"Bearer {Credential.root(OLD)}"}
     reissue(encrypted.certs / "localhost.pem", usages=[ExtendedKeyUsageOID.SERVER_AUTH])
@@ -148,7 +148,7 @@ def test_locks_survive_a_restart_of_the_leader_after_a_renewal_without_client_au
     leader.wait_for("/readyz?part=locks")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_voter_with_an_empty_volume_names_its_disk_and_the_command_that_repairs_it(
     encrypted: Encrypted, monkeypatch: pytest.MonkeyPatch
 ) -> None:

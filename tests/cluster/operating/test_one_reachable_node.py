@@ -118,6 +118,7 @@ def test_every_operator_command_is_tested_with_one_reachable_node() -> None:
     assert set(_operator_commands(cli)) | _CLIENT_COMMANDS == _LOCAL_COMMANDS.union(_HOST_COMMANDS, *_COVERED.values())
 
 
+@pytest.mark.release
 @covers("status", "scripts list", "scripts diff", "scripts stage", "scripts activate", "scripts rollback")
 def test_upgrade_is_reported_until_it_is_finished(shell: Shell, tmp_path: Path, server: RedisServer) -> None:
     newer = release(tmp_path / "newer", STEP_OF_TWO)
@@ -258,6 +259,7 @@ def test_data_of_a_lost_cluster_is_adopted(
     node.wait_for("/readyz")
 
 
+@pytest.mark.release
 @covers("scripts activate", "scripts list")
 def test_node_of_0_7_0_activates_and_the_list_names_the_line_that_works(
     shell: Shell, tmp_path: Path, server: RedisServer

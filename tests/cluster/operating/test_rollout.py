@@ -202,7 +202,7 @@ def test_a_set_of_a_later_layout_is_not_activated_while_a_node_cannot_read_that(
     assert active(node) == shipped().version
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_activation_that_raises_the_layout_says_that_there_is_no_way_back(tmp_path: Path, server: RedisServer) -> None:
     ours = shipped().layout
     edit = (f"writes = {ours}\nreads = [", f"writes = {ours + 1}\nreads = [{ours + 1}, ")
@@ -219,7 +219,7 @@ def test_activation_that_raises_the_layout_says_that_there_is_no_way_back(tmp_pa
     assert "rollback" not in activated.stdout + repeated.stdout
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_an_upgrade_of_all_nodes_and_a_roll_out_under_load_fail_no_request(
     tmp_path: Path, server: RedisServer, newer: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -128,6 +128,7 @@ def test_a_stop_while_it_starts_leaves_no_process(tmp_path: Path, ups: list[Up])
     assert all_gone(children)
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("victim", ["n1", "redis"])
 def test_a_killed_child_is_reported_by_name_and_exit_code_and_ends_the_rest(
@@ -205,6 +206,7 @@ def test_the_port_of_another_server_is_refused_for_redis(tmp_path: Path, ups: li
     assert f"port {server.port} is in use by another program: choose another --redis-port or stop it" in up.said
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(("ending", "policy"), [(signal.SIGINT, "always"), (signal.SIGKILL, "everysec")])
 def test_data_of_a_local_redis_survives_a_restart(
@@ -219,7 +221,7 @@ def test_data_of_a_local_redis_survives_a_restart(
     assert got == {"value": {"x": 1}, "found": True, "version": put["version"], "source": "redis"}
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_new_cluster_on_the_same_folder_adopts_the_data_and_so_does_the_original(
     tmp_path: Path, ups: list[Up]
 ) -> None:

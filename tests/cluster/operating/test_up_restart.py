@@ -49,6 +49,7 @@ def test_restart_after_ctrl_c_reports_no_loss_but_a_later_crash_does(tmp_path: P
         assert generation_and_losses(third) == (3, [3])
 
 
+@pytest.mark.release
 def test_flush_after_a_clean_restart_and_a_restored_copy_are_reported(tmp_path: Path) -> None:
     with running(tmp_path / "data") as first:
         pass
@@ -63,6 +64,7 @@ def test_flush_after_a_clean_restart_and_a_restored_copy_are_reported(tmp_path: 
         assert generation_and_losses(third) == (4, [4, 3])
 
 
+@pytest.mark.release
 def test_clean_stop_of_a_redis_that_was_never_admitted_hides_no_crash(tmp_path: Path) -> None:
     with running(tmp_path / "data") as first:
         os.kill(first.children()["redis"], signal.SIGKILL)

@@ -62,6 +62,7 @@ def test_draining_small_jobs_stays_below_maxmemory(
         assert {node.ok("/queue/find", topic="t", id=name)["state"] for name in (ids[0], ids[-1])} == {state}
 
 
+@pytest.mark.first_cases(2)
 @pytest.mark.parametrize("percent", [50, 87, 93, 97])
 def test_optional_data_is_dropped_by_the_share_of_memory(tmp_path: Path, server: RedisServer, percent: int) -> None:
     results = {"tiny": "r", "small": "r" * 1_000, "large": "r" * 2_000}

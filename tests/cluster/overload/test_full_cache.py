@@ -22,7 +22,7 @@ ROOM_BYTES = 10_000_000
 HOUR_MS = 3_600_000
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_full_cache_evicts_on_redis_cluster_with_the_documented_user(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

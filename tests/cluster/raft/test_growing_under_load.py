@@ -112,7 +112,7 @@ def _promote(by: NodeProcess, node: NodeProcess, **fields: str) -> None:
     wait_until(lambda: change(by, "promote", node, **fields).status == 200, f"a vote for {node.name}")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_no_request_fails_while_nodes_come_and_go(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 0.5)
     monkeypatch.setattr("simpul.transport.nodes.REFRESH_EVERY_S", 0.5)

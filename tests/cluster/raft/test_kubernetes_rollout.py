@@ -59,6 +59,7 @@ class Rollout:
             assert self._cluster.now_s - self._led_at_s <= ELECTION_S, "the voters have no leader"
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize("guard", ["minReadySeconds", "initialDelaySeconds"])
 @on_virtual_time

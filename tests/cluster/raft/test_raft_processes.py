@@ -214,7 +214,7 @@ def _on_hanging_disk(node: NodeProcess, hangs: Path, disk_hung_ms: int) -> None:
     node.start()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_node_whose_disk_hangs_permanently_exits_with_an_error(tmp_path: Path, nodes: list[NodeProcess]) -> None:
     hangs = tmp_path / "hangs"
     node = others(nodes, leader_of(nodes))[0]

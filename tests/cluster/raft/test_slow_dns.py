@@ -13,7 +13,7 @@ from tests.harness.support import DEFAULT_FLAVOUR, founders, running, wait_until
 from tests.simulator.redis import determinism
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.skipif(bool(determinism.skip_reason()), reason="it needs Linux and a C compiler")
 def test_elections_and_a_redis_failover_work_with_slow_dns(tmp_path: Path) -> None:
     library = tmp_path / "slow_dns.so"

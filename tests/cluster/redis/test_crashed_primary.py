@@ -47,6 +47,7 @@ def copies_after_recovery(*servers: ConfiguredServer) -> set[int]:
     return {ask(server, "LLEN", "jobs") for server in servers}
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize("loses_all_data", [False, True])
 def test_primary_that_lost_confirmed_writes_returns_as_a_replica(redis: Watched, loses_all_data: bool) -> None:
     primary = redis.primary

@@ -26,7 +26,7 @@ def raised_in_metrics(node: HttpNode) -> set[str]:
     return set(re.findall(r'simpul_store_warning\{kind="(\w+)"\} 1', node.get("/metrics").body.decode()))
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_memory_warning_is_raised_by_messages_and_not_by_a_full_cache(tmp_path: Path, server: RedisServer) -> None:
     def used() -> float:
         memory = ask(server, "INFO", "memory")

@@ -49,6 +49,7 @@ def responses_to_rival_after_late_move(cluster: TimedCluster, fault: str) -> set
         return codes
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize(
     ("fault", "code"),
     [
@@ -64,6 +65,7 @@ def test_a_late_move_to_an_excused_replica_gives_no_second_holder(cluster, fault
     assert "granted" not in codes
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize(
     ("node_stops", "address_moves_after_s", "outcome"),
     [("before", 11, "lock_quarantine"), ("before", 2, "granted"), ("after", 11, "granted")],
@@ -87,6 +89,7 @@ def test_draining_a_host_causes_a_quarantine_only_if_its_node_stops_before_a_lat
         assert bool(renew(staying, grant).get("renewed")) == (outcome == "granted")
 
 
+@pytest.mark.release
 @on_virtual_time
 def test_an_excused_replica_that_stayed_complete_would_give_a_second_holder(cluster):
     with pytest.MonkeyPatch.context() as patch:
@@ -125,6 +128,7 @@ def test_holds_of_every_mode_are_renewed_while_writes_wait_and_restored_after_a_
         assert not other.get("/readyz").json.get("data_losses")
 
 
+@pytest.mark.release
 @on_virtual_time
 def test_renewals_pass_an_unreachable_replica_that_one_node_has_moved_to(cluster):
     replica = hidden_replica(cluster)
@@ -136,6 +140,7 @@ def test_renewals_pass_an_unreachable_replica_that_one_node_has_moved_to(cluster
         assert not publishes(renewing)
 
 
+@pytest.mark.release
 @on_virtual_time
 def test_renewals_wait_again_for_an_excused_replica_that_is_back(cluster):
     (replica,) = with_replicas(cluster, 1)

@@ -38,6 +38,7 @@ def generation(node: TimedNode) -> int:
     return node.get("/raft/state").json["generation"]
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize("late_s", [0, 20])
 @on_virtual_time
 def test_writes_wait_until_the_address_has_moved_and_resume_on_the_new_primary(
@@ -52,6 +53,7 @@ def test_writes_wait_until_the_address_has_moved_and_resume_on_the_new_primary(
         assert not cluster.nodes[0].get("/readyz").json.get("data_losses")
 
 
+@pytest.mark.release
 @on_virtual_time
 def test_a_replica_that_is_detached_by_hand_stops_writes_for_a_minute_and_the_status_names_the_way_out(
     cluster: TimedCluster,
@@ -70,6 +72,7 @@ def test_a_replica_that_is_detached_by_hand_stops_writes_for_a_minute_and_the_st
         cluster.wait_until(lambda: node.get("/readyz").json.get("data_losses"), "the late move to be reported", 8)
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize("first", [0, 1], ids=["leader", "follower"])
 @on_virtual_time
 def test_one_node_at_the_successor_keeps_an_unreachable_replica_in_the_set(cluster: TimedCluster, first: int) -> None:
@@ -83,6 +86,7 @@ def test_one_node_at_the_successor_keeps_an_unreachable_replica_in_the_set(clust
         assert generation(nodes[2]) == 2
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize("event", ["nothing", "new leader", "new connection"])
 @on_virtual_time
 def test_a_distant_promoted_replica_stays_in_the_set_when_the_leader_starts_over(
@@ -107,6 +111,7 @@ def test_a_distant_promoted_replica_stays_in_the_set_when_the_leader_starts_over
         assert not followers[0].get("/readyz").json.get("data_losses")
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize("phase_s", [0, 0.3, 0.6, 0.9])
 @on_virtual_time
 def test_an_unreachable_replica_that_dies_fails_no_request(cluster: TimedCluster, phase_s: float) -> None:
@@ -117,6 +122,7 @@ def test_an_unreachable_replica_that_dies_fails_no_request(cluster: TimedCluster
     assert 1.9 < cluster.now_s - began_s < 3.3
 
 
+@pytest.mark.release
 @on_virtual_time
 def test_a_replaced_primary_is_accepted_again_only_after_a_minute_without_its_successor(cluster: TimedCluster) -> None:
     (replica,) = with_replicas(cluster, 1)

@@ -159,7 +159,7 @@ def one_of_each(redis: RedisCluster) -> list[str]:
     return list(found.values())
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_near_cache_staleness_stays_bounded_during_slot_migration_and_cluster_failover(tmp_path: Path) -> None:
     with (
         redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, replicas=1, full_coverage="no") as redis,

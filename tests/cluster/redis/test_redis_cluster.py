@@ -34,7 +34,7 @@ def refusals(server: RedisServer, *kinds: str) -> int:
     return sum(int(found[f"errorstat_{kind}"]["count"]) for kind in kinds if f"errorstat_{kind}" in found)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_the_line_that_evalsha_prints_runs_on_every_primary(tmp_path: Path) -> None:
     if not shutil.which("redis-cli"):
         pytest.skip("no redis-cli on this machine (Debian: redis-tools)")
@@ -47,7 +47,7 @@ def test_the_line_that_evalsha_prints_runs_on_every_primary(tmp_path: Path) -> N
             assert run_by_hand(redis.url, "atomic.apply", f"operations={json.dumps(group)}").startswith("lock_lost\n1")
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_locks_keep_their_holders_when_the_clock_of_one_primary_jumps(tmp_path: Path) -> None:
     if reason := why_no_other_clock():
         pytest.skip(reason)
@@ -223,6 +223,7 @@ def agree_on_the_epoch(redis: RedisCluster) -> bool:
     return len({re.findall(rb"current_epoch:(\d+)", ask(one, "CLUSTER", "INFO"))[0] for one in redis.servers}) == 1
 
 
+@pytest.mark.release
 @pytest.mark.needs_server("redis-7")
 def test_a_planned_failover_is_followed_by_moved(tmp_path: Path) -> None:
     with (
@@ -280,7 +281,7 @@ def partition_of(name: str) -> Partition:
     return KEYS.partition_of(name.encode())
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_slot_that_nobody_serves_is_a_typed_503(tmp_path: Path) -> None:
     with (
         redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR) as redis,
@@ -299,7 +300,7 @@ def name_on(redis: RedisCluster, server: RedisServer, prefix: str) -> str:
     return next(name for name in names if redis.owner_of(partition_of(name)) is server)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_primary_that_refuses_writes_does_not_block_the_recovery_of_the_others(tmp_path: Path) -> None:
     with (
         redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, full_coverage="no") as redis,
@@ -332,7 +333,7 @@ def test_a_primary_that_refuses_writes_does_not_block_the_recovery_of_the_others
         assert node.get("/raft/state").json["generation"] == 3
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_an_added_primary_is_not_reported_as_a_loss_but_its_restart_is(tmp_path: Path) -> None:
     with (
         redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, empty=1, full_coverage="no") as redis,

@@ -45,6 +45,7 @@ def behind_sentinels(folder: Path, flavour: str) -> Iterator[Served]:
         yield Served(url, [redis.primary, redis.replica], ALONE, redis.primary.kill)
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("topology", "flavour"),

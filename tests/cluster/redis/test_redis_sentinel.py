@@ -30,6 +30,7 @@ def reads(node: NodeProcess, value: Any) -> bool:
     return bool(node.post("/cache/get", {"key": "near"}).json["value"] == value)
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(("fail", "flavour"), [(kill_the_primary, DEFAULT_FLAVOUR), (ask_for_a_failover, "redis-7")])
 def test_a_failover_is_followed_and_no_call_is_sent_twice(
@@ -62,7 +63,7 @@ def test_with_two_replicas_writes_go_on_after_the_primary_died(tmp_path: Path) -
         assert {node.get("/raft/state").json["generation"] for node in nodes} == {len(served)}, "one for each primary"
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_invalidations_reach_other_nodes_through_the_new_primary(tmp_path: Path) -> None:
     """The old primary hangs, comes back, and still takes itself for the primary."""
     with (

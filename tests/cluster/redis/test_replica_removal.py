@@ -92,6 +92,7 @@ async def test_a_sentinel_that_was_just_reset_does_not_confirm_a_primary_that_it
         assert (await eventually(report, "a report")).last_contact_s == -inf
 
 
+@pytest.mark.release
 def test_a_hung_replica_of_a_redis_cluster_leaves_once_the_other_primaries_confirm_the_primary(tmp_path: Path) -> None:
     options = ("--repl-ping-replica-period", "1")  # an idle replica lags only behind pings
     with redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, replicas=2, options=options) as redis:

@@ -45,6 +45,7 @@ def test_a_killed_primary_that_returns_after_the_promotion_is_refused_until_the_
     assert consume_all(site.node, "t") == ["before", "after"]
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize("minimum", [0, 1])
 def test_a_primary_that_restarts_beside_a_detached_replica_is_accepted_once_that_server_stops(site, minimum):
     site.start_replica("remaining", site.primary)

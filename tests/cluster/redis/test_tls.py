@@ -130,6 +130,7 @@ def test_a_node_serves_over_tls_and_refuses_a_certificate_it_does_not_know(tmp_p
         server.kill()
 
 
+@pytest.mark.release
 def test_sentinels_are_found_over_tls_however_long_the_certificates_take_to_read(tmp_path: Path) -> None:
     with watched(tmp_path / "redis", "redis-7", overrides=AS_SHIPPED) as redis:
         authority, many = tmp_path / "redis/ca.pem", tmp_path / "many.pem"

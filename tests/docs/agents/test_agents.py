@@ -192,6 +192,7 @@ def test_each_tool_call_needs_its_own_approval_and_replays_repeat_nothing(
     assert (len(model.requests), used_quota(sp), job.status().attempts) == (2, 2, 1)
 
 
+@pytest.mark.release
 def test_text_is_exact_after_a_reload_and_after_kills_of_worker_and_web_server(
     page: Page, sp: SimpulFixture, model: Model, project: Project
 ) -> None:
@@ -260,6 +261,7 @@ def test_text_of_earlier_turns_stays_if_the_job_fails(page: Page, sp: SimpulFixt
     expect_end(page, "dead", "Checking.")
 
 
+@pytest.mark.release
 def test_approve_works_while_seven_tabs_await_approval(
     page: Page, sp: SimpulFixture, model: Model, project: Project
 ) -> None:
@@ -453,6 +455,7 @@ def test_permanent_failure_ends_job_and_events_without_a_retry(
     assert len(model.requests) == 1
 
 
+@pytest.mark.release
 def test_pydantic_ai_adapter_repeats_only_failed_and_interrupted_steps(
     sp: SimpulFixture, model: Model, project: Project
 ) -> None:

@@ -71,6 +71,7 @@ def test_no_procedure_has_an_unbounded_loop() -> None:
     assert [str(found) for found in blocks if re.search(r"\b(until|while) .*; do", found.text)] == []
 
 
+@pytest.mark.release
 def test_new_voter_adopts_the_jobs_and_keys_and_cannot_replace_the_export(terminal: Terminal, tmp_path: Path) -> None:
     export, adopt, local = block(BACKUP, "$VOTER"), block(BACKUP, "simpul adopt"), terminal.folder / "backup"
     terminal.stand_in_for("sleep")

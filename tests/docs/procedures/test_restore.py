@@ -39,7 +39,8 @@ def undo(terminal: Terminal, volume: Path) -> None:
     terminal.succeed(block("kubernetes-backup.md", "$BEFORE"), BEFORE=min(volume.glob("before-restore-*")).name)
 
 
-@pytest.mark.parametrize("count", [1, pytest.param(3, marks=pytest.mark.release)])
+@pytest.mark.release
+@pytest.mark.parametrize("count", [1, 3])
 def test_chart_restore_is_repeated_after_each_failed_step_and_then_undone(
     terminal: Terminal, volume: Path, count: int
 ) -> None:

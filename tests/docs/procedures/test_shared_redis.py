@@ -133,6 +133,7 @@ def test_copy_to_another_redis_reports_each_failure_and_can_be_repeated(shared: 
     shared.assert_has_only(before)
 
 
+@pytest.mark.release
 def test_jobs_survive_flushdb_after_a_move_to_another_database(shared: SharedRedis, nodes: list[NodeProcess]) -> None:
     others, token = shared.other_keys(), next_token(nodes[0])
     create, grant, *_ = page("docs/reference/redis-user.md").blocks

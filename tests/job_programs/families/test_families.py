@@ -22,8 +22,8 @@ def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[trial.Servers]:
         yield started
 
 
+@pytest.mark.first_cases(2)
 @pytest.mark.parametrize("seed", range(1, len(CONDITIONS) + 1))
-@pytest.mark.first_cases(3)
 def test_families_have_their_effects_in_order_and_end(seed: int, shared: trial.Servers, tmp_path: Path) -> None:
     violations, history = trial.run(generate(seed), shared, tmp_path, FamilyTrial)
     print(history.timeline())
@@ -50,6 +50,7 @@ def test_refund_follows_a_concurrent_step_past_the_time_limit(kind: str, shared:
     assert not violations
 
 
+@pytest.mark.release
 def test_rules_find_that_the_release_ships_after_a_refund(tmp_path: Path) -> None:
     child = {"name": "child", "program": [_BEGIN, _step("ship", "reject")]}
     order = _order({"op": "children", "name": "shipping", "jobs": [child]})

@@ -51,6 +51,7 @@ for module, names in json.loads(os.environ["NAMES"]).items():
 """
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("version", ["0.12.0", "0.13.0"])
 def test_public_types_stay_in_the_modules_of_the_public_classes(shop, version, tmp_path):
     names = Release(COMMITS[version], tmp_path).run(LIST_NAMES).decode()

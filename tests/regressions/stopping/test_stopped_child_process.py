@@ -160,6 +160,7 @@ def wait_for_checkpoint_or_kill(shop: Shop) -> None:
     wait_until(lambda: "terminated" in shop.ledger() or not is_command_running(shop), "a signal to the command")
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize(
     "job_source", [BLOCKING_FINALLY, ASYNC_FINALLY, EXIT_HANDLER], ids=["finally", "async finally", "atexit"]
 )
@@ -197,6 +198,7 @@ def test_command_is_killed_at_once_if_a_hook_has_released_a_lock(shop: Shop) -> 
     assert "checkpoint" not in shop.ledger()
 
 
+@pytest.mark.first_cases(2)
 @pytest.mark.usefixtures("_require_kill")
 @pytest.mark.parametrize("work", ["released_by_stop", "redis_lock_released_by_stop", "still_held", "taken_after_stop"])
 def test_command_is_killed_at_once_if_a_thread_held_a_lock_at_or_after_the_stop(shop: Shop, work: str) -> None:

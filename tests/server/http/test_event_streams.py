@@ -47,7 +47,7 @@ def lines_of_lock_operations(node: LoopNode) -> int:
     return min(work.lines for work in lines)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_lock_operations_cost_no_more_for_streams_that_do_not_watch_them(loop_node: LoopNode) -> None:
     alone = lines_of_lock_operations(loop_node)
     with streams_of_other_locks(loop_node):

@@ -22,7 +22,7 @@ def export_of(count: int) -> io.BytesIO:
     return io.BytesIO("\n".join(map(json.dumps, lines)).encode())
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_topics_that_fit_only_without_reserves_are_imported_through_any_node_with_a_warning(
     tmp_path: Path, server: RedisServer, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -104,6 +104,7 @@ def test_a_crash_after_any_single_step_breaks_nothing() -> None:
         assert outcome.violation is None, f"{outcome.violation}\nreplay: {outcome.spec.command()}"
 
 
+@pytest.mark.first_cases(2)
 @pytest.mark.slow
 @pytest.mark.parametrize("fault", ["heal", "deaf leader", "mute leader", "lost link", "full omission"])
 def test_a_cluster_serves_and_stays_calm_under_a_permanent_fault(fault: str) -> None:

@@ -54,7 +54,7 @@ with sp.running_workers():
 """
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("first", ["0.13.0", "checkout"])
 def test_replay_by_the_other_release_gets_the_same_models(tmp_path: Path, server: RedisServer, first: str) -> None:
     old = {"PYTHONPATH": Release(COMMITS["0.13.0"], tmp_path).python_path}

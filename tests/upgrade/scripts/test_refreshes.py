@@ -99,6 +99,7 @@ def test_python_client_of_0_14_0_stores_each_of_its_overlapping_refreshes(mixed:
     assert mixed.release.run(PYTHON, mixed.nodes[0].url, method).decode().split() == EVERY_TOKEN
 
 
+@pytest.mark.release
 def test_typescript_client_of_0_14_0_stores_each_of_its_overlapping_refreshes(
     mixed: MixedCluster, tmp_path: Path
 ) -> None:

@@ -49,7 +49,7 @@ def check_purge_and_redrive(node: NodeProcess, name: str, monkeypatch: pytest.Mo
         assert (grave.redrive(restart=True), [message.id for message in grave.peek()]) == (1, ["plain"])
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_repairs_work_at_each_stage_of_an_upgrade(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -52,7 +52,7 @@ def items_of(node: NodeProcess, topic: str) -> list[Item]:
         return [item[1:] for item in sp.job(topic, "j").stream()]
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_jobs_that_emit_finish_on_old_nodes_with_old_scripts_and_after_a_rollback(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:

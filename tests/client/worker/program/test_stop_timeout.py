@@ -79,6 +79,7 @@ DEPLOYS = [
 ]
 
 
+@pytest.mark.release
 def test_saga_with_one_attempt_survives_ten_deploys(shop: Shop, nodes: list[NodeProcess]) -> None:
     job = shop.enqueue("saga", len(DEPLOYS))
     for number, (kind, options, step, state, is_locked) in enumerate(DEPLOYS):

@@ -165,6 +165,7 @@ CHANGES = [
 HANDLERS = [(code, "order", MISSING_FIELD) for code in (catches, retries, undoes_in_finally, gathers_errors, races)]
 
 
+@pytest.mark.first_cases(4)
 @pytest.mark.parametrize(("code", "name", "reason"), CHANGES + HANDLERS)
 def test_misfit_job_with_a_cleanup_waits_for_the_rollback(
     shop: Shop, caplog: Log, code: Any, name: str, reason: str

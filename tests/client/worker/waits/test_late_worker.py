@@ -33,6 +33,7 @@ CASES = [
 ]
 
 
+@pytest.mark.first_cases(4)
 @pytest.mark.parametrize("case", CASES, ids=" | ".join)
 def test_late_worker_picks_the_winner(
     sp: SimpulFixture, asp: AsyncSimpul, monkeypatch: pytest.MonkeyPatch, case: tuple[str, str, str]

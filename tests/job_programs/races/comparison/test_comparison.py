@@ -29,8 +29,8 @@ def judge(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFacto
         yield started
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("name", EXAMPLES)
-@pytest.mark.each_value("judge")
 def test_example_differs_from_the_release_only_by_its_correction(judge: Judge, name: str) -> None:
     judge.check_example(EXAMPLES[name])
 

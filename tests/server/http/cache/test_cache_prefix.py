@@ -78,6 +78,7 @@ def test_invalidate_all_removes_every_value(pair: tuple[list[NodeProcess], Redis
     assert remove(two, "a", all=True)["invalidated"] == 2
 
 
+@pytest.mark.first_cases(2)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "body"),

@@ -177,7 +177,7 @@ async def test_a_holder_that_waits_for_nothing_costs_one_reading_and_no_search(s
     assert scene.detector.reported.oldest_tokens == {"x": token}
 
 
-@pytest.mark.slow
+@pytest.mark.release
 async def test_waiters_are_read_once_when_the_holders_take_several_pages(scene: Scene) -> None:
     for number in range(1100):
         scene.store.acquire(f"r{number}", "x", "shared")
