@@ -23,7 +23,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help help-all run redis servers test test-core test-full test-slow test-release test-middle-pythons test-newest-python test-core-and-client test-full-newest-python test-all check check-rest check-release linters lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos second-faults newest-environment install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
+.PHONY: help help-all run redis servers test test-core test-full test-slow test-release test-middle-pythons test-newest-python test-core-and-client test-full-newest-python test-all check check-rest check-release linters lint types imports lua node bun helm axe pyright js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos second-faults newest-environment slow-tools install-test upgrade-test hosts-test compose-test kubernetes-test pods-test version dist image celery-test django-test clients bench load clean
 
 ##@ Start here
 
@@ -102,13 +102,15 @@ $(JS)/node_modules/.package-lock.json: $(JS)/package-lock.json
 test-full: $(VENV)/.test redis js  ## All tests that are not slow; installs the frameworks and the TypeScript tools; takes ARGS
 	@$(PYTEST) -n 3 -m "not slow" $(ARGS)
 
-# Many slow tests mostly wait, so more of them run at once.
 SLOW_TOOLS := $(VENV)/.test $(VENV)/.test-slow $(VENV)/.load redis js axe pyright
 test-slow: $(SLOW_TOOLS)  ## The slow tests of CI: real servers under faults, and repeats on other versions of Redis; ARGS chooses among all slow tests
-	@$(PYTEST) -n 6 -m "$(if $(ARGS),slow,slow and not release)" $(ARGS)
+	@$(PYTEST) -n 4 -m "$(if $(ARGS),slow,slow and not release)" $(ARGS)
 
 test-release: $(SLOW_TOOLS)  ## The slow tests that CI leaves out
 	@$(PYTEST) -n 4 -m release $(ARGS)
+
+# .ci/run installs these while the tests of the newest Python run.
+slow-tools: $(SLOW_TOOLS)
 
 # Makes the target $(1) with the Python of version $(2), in an environment of its own.
 # A recipe that calls this begins with +, because make does not see the recursion inside a variable.
@@ -121,11 +123,12 @@ test-middle-pythons:  ## The core tests on Python 3.12 and 3.13; needs micromamb
 	+@code=0; for version in $(MIDDLE); do $(call on_python,test-core,$$version) || code=1; done; exit $$code
 
 NEWEST := 3.14
-test-newest-python:  ## The core and the client on Python 3.14, with Django 6; ARGS chooses among the tests of test-full; needs micromamba
+test-newest-python:  ## The core, Django 6 and the tests of asyncio's internals on Python 3.14; ARGS chooses among the tests of test-full; needs micromamba
 	+@$(call on_python,$(if $(ARGS),test-full,test-core-and-client),$(NEWEST))
 
+ASYNCIO_FILES := $$(grep -rl --include='test_*.py' asyncio_internals tests/client tests/regressions)
 test-core-and-client: $(VENV)/.test $(VENV)/.test-slow redis js
-	@$(PYTEST) -n 4 -m "not slow or (asyncio_internals and not release)" tests/client tests/regressions $(CORE_FILES)
+	@$(PYTEST) -n 4 -m "not slow or (asyncio_internals and not release)" $(ASYNCIO_FILES) tests/client/django $(CORE_FILES)
 
 test-full-newest-python:
 	+@$(call on_python,test-full,$(NEWEST))
