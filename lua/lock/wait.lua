@@ -130,7 +130,10 @@ for number, lock in ipairs(locks) do
     if not full_number and redis.call("ZCARD", lock.waiters) >= Limits.lock_waiters_max then
       full_number = number
     end
-    local limit = mode == "semaphore" and (Hold.state_of(lock, now_ms).limit or WaitQueue.waiting_limit(lock))
+  end
+  -- The limit cannot change while the request is in the queue, but it can after Redis has evicted the request's position.
+  if mode == "semaphore" and not (info and WaitQueue.has_position(lock, waiter)) then
+    local limit = Hold.state_of(lock, now_ms).limit or WaitQueue.waiting_limit(lock)
     if limit and limit ~= options.limit then
       return { LIMIT_MISMATCH, limit }
     end

@@ -44,3 +44,20 @@ def test_waiting_upgrade_rejoins_an_evicted_queue(run: Runner, evicted: str) -> 
     assert run.redis.delete(run.key(evicted, "res"))
     assert run.upgrade("a", token, wait_ms=60_000).code == "lock_held"
     assert run.line() == ["a"]
+
+
+@pytest.mark.parametrize("has_turn", [False, True])
+def test_evicted_waiter_cannot_change_the_limit_of_a_held_semaphore(run: Runner, evicted: str, has_turn: bool) -> None:
+    run.claims_at_once = False
+    run.granted("first", guard=1)
+    run.waiting("lost", "semaphore", guard=1, detail=detail(limit=5))
+    if has_turn:
+        run.release("first")
+    assert run.redis.delete(run.key(evicted, "res"))
+    if has_turn:
+        run.hand_over()
+    else:
+        run.release("first")
+    run.granted("second", "semaphore", guard=1, detail=detail(limit=2))
+    reply = run.wait("lost", "semaphore", guard=1, detail=detail(limit=5))
+    assert (reply, run.blockers().limit) == (("limit_mismatch", [2]), 2)
