@@ -277,8 +277,8 @@ def test_a_task_that_runs_longer_than_the_visibility_timeout(broker, tmp_path):
     assert project.runs()["long"] == runs
 
 
-@pytest.mark.release
-@pytest.mark.parametrize("pool", ["threads", "gevent"])
+@pytest.mark.slow
+@pytest.mark.parametrize("pool", ["threads", pytest.param("gevent", marks=pytest.mark.release)])
 def test_a_warm_shutdown_loses_and_repeats_no_task(broker, pool):
     project = broker.project()
     results = [project.task("noted", f"t{number}", 0.02).delay() for number in range(30)]

@@ -455,7 +455,6 @@ def test_permanent_failure_ends_job_and_events_without_a_retry(
     assert len(model.requests) == 1
 
 
-@pytest.mark.release
 def test_pydantic_ai_adapter_repeats_only_failed_and_interrupted_steps(
     sp: SimpulFixture, model: Model, project: Project
 ) -> None:

@@ -39,8 +39,7 @@ def undo(terminal: Terminal, volume: Path) -> None:
     terminal.succeed(block("kubernetes-backup.md", "$BEFORE"), BEFORE=min(volume.glob("before-restore-*")).name)
 
 
-@pytest.mark.release
-@pytest.mark.parametrize("count", [1, 3])
+@pytest.mark.parametrize("count", [1, pytest.param(3, marks=pytest.mark.release)])
 def test_chart_restore_is_repeated_after_each_failed_step_and_then_undone(
     terminal: Terminal, volume: Path, count: int
 ) -> None:
@@ -116,7 +115,6 @@ def test_chart_restore_fails_if_redis_is_scaled_up_meanwhile(terminal: Terminal,
     assert (contents(volume) == before) == (moment == "before the swap")
 
 
-@pytest.mark.release
 @pytest.mark.release
 def test_chart_restore_works_with_the_image_of_0_12_0_and_stops_nothing_with_that_of_0_11_0(
     terminal: Terminal, volume: Path, tmp_path: Path

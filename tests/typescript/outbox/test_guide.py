@@ -34,7 +34,6 @@ def migrated_env(request: pytest.FixtureRequest, program: Path, pooled_env: dict
     return env
 
 
-@pytest.mark.release
 def test_example_runs_its_job(program: Path, migrated_env: dict[str, str]) -> None:
     assert run("node", "place-order.js", cwd=program, env=migrated_env) == "a mail about order 17\n"
 

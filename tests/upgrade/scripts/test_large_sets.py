@@ -21,7 +21,6 @@ def wait_until_serving_with(nodes, script_set):
     wait_until(lambda: all(node.post("/cache/put", {"key": "k", "value": 1}).status == 200 for node in nodes), "puts")
 
 
-@pytest.mark.release
 def test_set_with_shared_lines_is_activated_after_0_14_0_has_left_and_rolled_back(tmp_path, server):
     sources = grown_release(tmp_path, 150_000)
     grown, earlier = scripts_of(sources), Release(COMMITS["0.14.0"], tmp_path)
