@@ -317,6 +317,12 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         """Notify the next waiter if the lock is free, and return how many still wait. Raises store errors."""
         reply: Reply = await self._scripts.call(HAND_OVER, lock)
         self.hand_over_in(lock.lock, reply.left_ms)
+        if reply.left_ms == 0 and reply.waiters == 0 and lock.lock in self._queues:
+            # The lock is free, and Redis has none of the requests that wait here, as after an eviction of the queue.
+            for parked in self._queues[lock.lock].parked:
+                if parked.is_queued:
+                    parked.is_queued = False
+                    self._throttle.call(parked.wake)
         return int(reply.waiters)
 
     # Sessions

@@ -120,6 +120,18 @@ async def test_waiters_rejoin_at_once_if_older_data_has_their_session_but_no_que
     assert steady_s() == began_s
 
 
+@pytest.mark.parametrize("evicted", [b":waiters:", b":waiter_info:"])
+async def test_waiter_rejoins_an_evicted_queue_when_the_lease_ends(
+    redis: Redis, one: LockNode, two: LockNode, evicted: bytes
+) -> None:
+    await one.ask("acquire", resource="r", owner="alice", ttl_ms=2_000)
+    asked = await begin_to_wait(two, "bob", timeout=3)
+    redis.valkey.evict([key for key in lock_keys(redis.keys, "r").keys if evicted in key])
+    await asyncio.wait([asked])
+    assert two.link.calls.count("lock.hand_over") == 1
+    assert (await asked)["owner"] == "bob"
+
+
 async def test_a_node_whose_session_has_ended_joins_again(one: LockNode, two: LockNode) -> None:
     had: list[str] = []
 
