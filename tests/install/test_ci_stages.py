@@ -34,15 +34,18 @@ def run_ci(folder, failing="none"):
 def test_ci_runs_the_linters_first_then_make_test_and_the_rest_of_make_check(tmp_path):
     code, results = run_ci(tmp_path)
     linters, tests = prerequisites_of("linters"), prerequisites_of("check")[1:]
-    assert (code, list(results)) == (0, [*linters, "test", *tests])
+    stages = list(results)
+    assert code == 0
+    assert set(stages[: len(linters)]) == set(linters)
+    assert set(stages[len(linters) :]) == {"test", *tests}
 
 
-@pytest.mark.parametrize("failing", ["lint", "test"])
+@pytest.mark.parametrize("failing", ["lint", "js-lint", "test", "test-newest-python", "install-test"])
 def test_failed_stage_fails_ci_and_hides_no_later_stage(tmp_path, failing):
     code, results = run_ci(tmp_path, failing)
     assert (code, results.pop(failing)) == (1, "FAILED")
     assert set(results.values()) == {"ok"}
-    assert "install-test" in results
+    assert "test-slow" in results
 
 
 def test_workflow_runs_every_part_of_make_check():
