@@ -6,7 +6,7 @@ from playwright.sync_api import Locator, Page, expect
 from tests.console.helpers import open_page, ready_count, start
 from tests.harness.support import NodeProcess
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 
 def open_with_held_enter(page: Page, label: str) -> Locator:

@@ -7,7 +7,7 @@ from playwright.sync_api import Browser, Page, Route, expect
 from tests.console.helpers import add_dead_letters, changed_response, open_page
 from tests.harness.support import NodeProcess
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -17,7 +17,6 @@ def other_keys(node: NodeProcess) -> None:
             client.mset({f"other:{batch}:{number}": 1 for number in range(1000)})
 
 
-@pytest.mark.release
 def test_locks_page_searches_until_it_has_all_locks_and_then_refreshes_them(page: Page, node: NodeProcess) -> None:
     for number in range(10):
         node.ok("/lock/acquire", resource=f"rare-{number}", owner="alice", ttl_ms=600_000)

@@ -6,7 +6,7 @@ from playwright.sync_api import Page, expect
 from tests.console.helpers import HOUR_MS, add_dead_letters, changed_response, open_page, start
 from tests.harness.support import NodeProcess
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 
 def test_cancel_dialog_names_cleanups_children_and_parent(page: Page, node: NodeProcess) -> None:

@@ -23,6 +23,14 @@ from tests.harness.support import ROOT, NodeProcess, RedisServer, cluster, free_
 from tests.typescript import package
 
 PAGES = [one for one in all_pages() if one.blocks]
+RELEASE_PAGES = (
+    "docs/operate/move-topic.md",
+    "docs/operate/upgrade.md",
+    "docs/reference/command-line.md",
+    "docs/reference/durable-jobs.md",
+    "docs/reference/saga-waits.md",
+)
+"""The pages outside the guides whose examples take too long for CI."""
 KEPT = (":fence", ":tokens", ":versions", ":cluster", ":duty")
 
 
@@ -90,13 +98,15 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
         yield Stage(server, ports, folder, env, nodes[-1])
 
 
+def _marks_of(page: Page) -> list[pytest.MarkDecorator]:
+    if page.name == "README.md":
+        return []
+    return [pytest.mark.release if page.name in RELEASE_PAGES else pytest.mark.slow]
+
+
 @pytest.mark.parametrize(
     "page",
-    [
-        pytest.param(page, id=page.name, marks=() if page.name == "README.md" else pytest.mark.slow)
-        for page in PAGES
-        if page.name != OWN_CLUSTER_PAGE
-    ],
+    [pytest.param(page, id=page.name, marks=_marks_of(page)) for page in PAGES if page.name != OWN_CLUSTER_PAGE],
 )
 def test_the_examples_of_a_page_do_what_it_shows(page: Page, stage: Stage) -> None:
     if _lacks_redis_cli(page):

@@ -13,7 +13,7 @@ from tests.job_programs.scenario import FAULTS, OF_SAGAS, RELEASE, STEP, Job, Sc
 pytestmark = pytest.mark.timeout(600)  # a trial has its own deadline, after which its history is printed
 
 SEEDS = (4, 8, 9, 11, 14, 19, 26, 28, 29, 30)
-"""Those of CI. The first two tests check what they cover."""
+"""The first two tests check what these cover. CI runs four of them, and `make check-release` the others."""
 
 
 @pytest.fixture(scope="module")
@@ -39,7 +39,7 @@ def test_seeds_cover_sagas_children_and_cleanups_on_each_interpreter(kind: str) 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", cases(range(1, 33), in_ci=SEEDS))
+@pytest.mark.parametrize("seed", cases(range(1, 33), in_ci=SEEDS[:4]))
 def test_job_programs_keep_their_guarantees(seed: int, shared: trial.Servers, tmp_path: Path) -> None:
     violations, history = trial.run(generate(seed), shared, tmp_path)
     print(history.timeline())

@@ -79,6 +79,7 @@ def case(alert: str, scrapes: str, condition: str) -> dict[str, Any]:
     return {"name": scrapes, "interval": "5s", "input_series": series, "promql_expr_test": [check]}
 
 
+@pytest.mark.first_cases(6)
 @pytest.mark.slow
 @pytest.mark.parametrize("rule", ALERTS, ids=lambda rule: rule["alert"])
 def test_alert_bridges_gaps_and_ignores_one_bad_sample_if_it_has_a_for(rule: dict[str, Any], tmp_path: Path) -> None:

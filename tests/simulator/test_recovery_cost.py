@@ -32,7 +32,7 @@ def _calls_after_all_data_is_lost() -> dict[str, int]:
         valkey.stop()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_due_topics_are_checked_only_a_few_times_per_partition_after_data_loss() -> None:
     calls = in_fork(_calls_after_all_data_is_lost)
     # Partitions are checked at the new generation, when its quarantine ends, and a few more times.
@@ -57,7 +57,7 @@ def _seconds_without_redis() -> float:
         valkey.stop()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_node_far_from_redis_takes_few_round_trips_to_serve_again() -> None:
     assert in_fork(_seconds_without_redis) < 3
 
@@ -81,6 +81,6 @@ def _generations_of_a_promotion() -> int:
         valkey.stop()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_a_promoted_primary_without_a_replica_costs_one_generation() -> None:
     assert in_fork(_generations_of_a_promotion) == 1

@@ -116,6 +116,7 @@ def test_journal_is_optional_only_when_its_job_is_done(
     assert ("journals of finished jobs are dropped" in fillable_node.log.read_text()) == ("large" not in kept)
 
 
+@pytest.mark.first_cases(2)
 @pytest.mark.parametrize("percent", [87, 97, 110])
 async def test_worker_drains_a_backlog_and_pays_once(
     server: RedisServer, fillable_node: HttpNode, percent: int

@@ -55,7 +55,7 @@ def test_full_cache_evicts_on_redis_cluster_with_the_documented_user(
         assert redis.refusals() <= DISPENSABLE
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_results_and_publishes_displace_the_values_of_large_mputs(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
 ) -> None:

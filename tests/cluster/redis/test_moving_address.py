@@ -140,6 +140,7 @@ def test_a_replaced_primary_is_accepted_again_only_after_a_minute_without_its_su
         assert node.get("/readyz").json["data_losses"]
 
 
+@pytest.mark.release
 @on_virtual_time
 def test_a_replaced_primary_is_not_accepted_while_one_node_still_writes_to_its_successor(cluster: TimedCluster) -> None:
     (replica,) = with_replicas(cluster, 1)

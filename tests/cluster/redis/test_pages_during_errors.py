@@ -50,7 +50,7 @@ def blocked_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProce
             script.join()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("path", [page.path for page in READS if page.path != "/events"])
 def test_a_page_says_what_is_wrong_when_redis_answers_with_errors(blocked_node: NodeProcess, path: str) -> None:
     answer = blocked_node.get(path.replace("{", "").replace("}", ""))

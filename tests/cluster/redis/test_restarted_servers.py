@@ -20,6 +20,7 @@ def site(request, tmp_path):
         yield Site(stack, tmp_path, getattr(request, "param", DEFAULT_FLAVOUR))
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("site", list(server_binaries()), indirect=True)
 def test_a_node_stays_and_warns_when_the_address_leads_to_a_replica_that_restarted_as_a_primary(site):
     ask(site.replica, "SAVE")

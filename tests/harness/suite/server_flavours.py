@@ -6,6 +6,8 @@ import pytest
 
 from tests.harness.support import FLAVOURS, OWN_FLAVOUR, server_binaries
 
+_SINGLE_SCRIPTS = ("tests/lua/cache/", "tests/lua/lock/", "tests/lua/queue/")
+
 
 def select(items: list[pytest.Item]) -> None:
     """Drop the tests of servers that are not installed. Repeats on other than the machine's own are slow tests."""
@@ -19,13 +21,17 @@ def leave_repeats_to_release(items: list[pytest.Item]) -> None:
     """Of the slow cases that differ only in their server, CI runs the one with the oldest.
 
     CI covers two further versions anyway: quick tests use the machine's own server, and other slow tests the newest.
+    The quick tests of single scripts get no repeat in CI, because those in tests/lua itself call every script.
     """
+    quick_ids = {item.nodeid for item in items if not item.get_closest_marker("slow")}
     repeats = defaultdict(dict)
     for item in items:
         if not hasattr(item, "callspec") or not item.get_closest_marker("slow") or item.get_closest_marker("release"):
             continue
         if len(flavours := _flavours_of(item)) == 1:
             (flavour,) = flavours
+            if item.nodeid.startswith(_SINGLE_SCRIPTS) and item.nodeid.replace(flavour, OWN_FLAVOUR) in quick_ids:
+                item.add_marker(pytest.mark.release)
             repeats[item.nodeid.replace(flavour, "")][flavour] = item
     for by_flavour in repeats.values():
         for flavour in sorted(by_flavour, key=FLAVOURS.index)[1:]:

@@ -212,6 +212,7 @@ class Cell:
         return {(1, 0): RUNS, (0, 1): DEAD, (0, 0): NEVER}[before, await self.drain()]
 
 
+@pytest.mark.first_cases(7)
 @pytest.mark.slow
 @pytest.mark.parametrize("name", COMMANDS)
 async def test_response_of_repair_agrees_with_later_deliveries(direct_node: DirectNode, name: str) -> None:

@@ -34,7 +34,7 @@ def test_a_few_objects_with_much_memory_are_freed_when_the_process_has_grown() -
         collections.end()
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_skipped_reference_cycle_is_freed_after_many_new_allocations() -> None:
     collections = ShortCollections(aside_more_max=1_000, counted_every=1)
     collections.begin()

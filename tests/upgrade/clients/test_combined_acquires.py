@@ -7,7 +7,7 @@ from tests.harness.support import PATIENT, ROOT, NodeProcess, redis_server, runn
 from tests.upgrade.released_locks import released_locks
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_client_that_remembers_an_offer_gets_its_locks_from_the_upgraded_node(tmp_path):
     require_commit(COMMITS["0.12.0"])
     release = Release(COMMITS["0.12.0"], tmp_path)

@@ -38,7 +38,7 @@ async def run_job(url: str, monkeypatch: pytest.MonkeyPatch) -> None:
         await (await job.options(id="j").enqueue()).result(DEADLINE_S)
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize(("release", "run_times"), [(None, [1000, 2000, 3000, 4000]), (COMMITS["0.11.0"], [None] * 4)])
 def test_worker_sends_run_times_to_nodes_that_accept_them(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch, release: str | None, run_times: list[object]

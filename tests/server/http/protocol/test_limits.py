@@ -182,6 +182,7 @@ def test_client_that_sends_nothing_is_disconnected(impatient: LoopNode) -> None:
     assert counted(impatient, "head_time") == before + 1
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize("impatient", ["http", "https"], indirect=True)
 @pytest.mark.parametrize("limit", ["idle"])
 def test_a_connection_is_kept_between_requests_for_a_while(impatient: LoopNode) -> None:
@@ -265,6 +266,7 @@ def long_request(node: LoopNode) -> bytes:
     return post("/cache/mget", {"keys": keys})
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize("impatient", ["http", "https"], indirect=True)
 @pytest.mark.parametrize("limit", ["stall"])
 def test_a_client_that_reads_nothing_is_disconnected(impatient: LoopNode) -> None:
@@ -275,6 +277,7 @@ def test_a_client_that_reads_nothing_is_disconnected(impatient: LoopNode) -> Non
         wait_until(lambda: counted(impatient, "stall") > before, "it to be disconnected")
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.slow
 @also_over_tls
 def test_unread_responses_share_a_memory_limit(strict: LoopNode) -> None:
@@ -293,7 +296,7 @@ SHORT = b" " * 60_000
 WAITING = post("/queue/consume", {"topic": "wait", "wait_ms": 60_000})
 
 
-@pytest.mark.slow
+@pytest.mark.release
 @pytest.mark.parametrize("before", [b"", WAITING], ids=["alone", "behind a request that waits"])
 def test_incomplete_short_requests_share_a_memory_limit(tmp_path: Path, server: RedisServer, before: bytes) -> None:
     half = post("/cache/put", SHORT)[:-1]
@@ -382,6 +385,7 @@ def test_silent_clients_keep_nobody_out(strict: LoopNode) -> None:
             assert regular.answer().status == 200, "one that was there before"
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "sent",
@@ -421,7 +425,7 @@ def test_new_client_is_refused_when_all_connections_are_busy(tmp_path: Path) -> 
         assert node.get("/health").status == 200
 
 
-@pytest.mark.slow
+@pytest.mark.release
 def test_connection_limit_leaves_file_descriptors_for_redis(tmp_path: Path, server: RedisServer) -> None:
     node = NodeProcess(tmp_path, server.url)
     node.command = ("sh", "-c", 'ulimit -n 128; exec "$@"', "sh", *node.command)
