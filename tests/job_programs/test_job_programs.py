@@ -13,7 +13,7 @@ from tests.job_programs.scenario import FAULTS, OF_SAGAS, RELEASE, STEP, Job, Sc
 pytestmark = pytest.mark.timeout(600)  # a trial has its own deadline, after which its history is printed
 
 SEEDS = (4, 8, 9, 11, 14, 19, 26, 28, 29, 30)
-"""The first two tests check what these cover. CI runs four of them, and `make check-release` the others."""
+"""Seeds that together cover every worker and fault. CI runs the first four, and `make check-release` the others."""
 
 
 @pytest.fixture(scope="module")

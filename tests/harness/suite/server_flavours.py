@@ -21,7 +21,8 @@ def leave_repeats_to_release(items: list[pytest.Item]) -> None:
     """Of the slow cases that differ only in their server, CI runs the one with the oldest.
 
     CI covers two further versions anyway: quick tests use the machine's own server, and other slow tests the newest.
-    The quick tests of single scripts get no repeat in CI, because those in tests/lua itself call every script.
+    CI does not repeat the quick tests of individual Lua scripts, because test_every_script.py calls each script on the
+    oldest server.
     """
     quick_ids = {item.nodeid for item in items if not item.get_closest_marker("slow")}
     repeats = defaultdict(dict)

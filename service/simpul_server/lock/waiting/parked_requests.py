@@ -318,7 +318,8 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         reply: Reply = await self._scripts.call(HAND_OVER, lock)
         self.hand_over_in(lock.lock, reply.left_ms)
         if reply.left_ms == 0 and reply.waiters == 0 and lock.lock in self._queues:
-            # The lock is free, and Redis has none of the requests that wait here, as after an eviction of the queue.
+            # The lock is free and its queue is empty, although requests wait on this node. Redis may have evicted the
+            # queue, so wake them to try again.
             for parked in self._queues[lock.lock].parked:
                 if parked.is_queued:
                     parked.is_queued = False
