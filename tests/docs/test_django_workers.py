@@ -11,7 +11,7 @@ import psycopg2
 import pytest
 from simpul import Simpul
 
-from tests.django.guide_project import WORKER, create_project, environment, manage
+from tests.django.guide_project import RESULT, WORKER, create_project, environment, manage
 from tests.harness.databases.postgres import postgres_server
 from tests.harness.manual_pages import page
 from tests.harness.support import START_MOST_S, redis_server, shared_cluster
@@ -39,6 +39,13 @@ def worker(project: Path, nodes: str, *arguments: str) -> Iterator[None]:
 
 def shell(project: Path, nodes: str, program: str) -> list[str]:
     return manage(project, "shell", "-v0", "-c", program, SIMPUL_URL=nodes).split()
+
+
+def test_result_example_prints_what_its_comment_shows(tmp_path: Path, nodes: str) -> None:
+    project = create_project(tmp_path)
+    shown = RESULT.rpartition("#")[2].split()
+    with worker(project, nodes, *DJANGO_WORKER):
+        assert shell(project, nodes, RESULT) == shown
 
 
 CELERY_TASK = """

@@ -133,10 +133,10 @@ def _lacks_redis_cli(page: Page) -> bool:
 def _console(block: Block, stage: Stage, shell: Shell, known: dict[str, str], _: str) -> str:
     for step in steps(block):
         command = fill(step.command, known)
-        if step.shown.endswith(f"\n{INTERRUPT}"):
-            shown = step.shown.removesuffix(f"\n{INTERRUPT}")
-            printed = stage.until_interrupted(command, partial(_shows, shown, known))
-            assert matches(shown, printed, known), f"{block}: $ {command}\nprinted more after Ctrl-C:\n{printed}"
+        before, interrupt, after = step.shown.partition(f"\n{INTERRUPT}")
+        if interrupt:
+            printed = stage.until_interrupted(command, partial(_starts_with, before, known))
+            assert matches(before + after, printed, known), f"{block}: $ {command}\nprinted, with Ctrl-C:\n{printed}"
             continue
         printed, exit_code = shell.run(stage.to_test(command))
         text = stage.to_docs(printed)
@@ -147,8 +147,8 @@ def _console(block: Block, stage: Stage, shell: Shell, known: dict[str, str], _:
     return ""
 
 
-def _shows(shown: str, known: Mapping[str, str], printed: str) -> bool:
-    return matches(shown, printed, dict(known))
+def _starts_with(shown: str, known: Mapping[str, str], printed: str) -> bool:
+    return matches(f"{shown}\n...", printed, dict(known))
 
 
 def _sh(block: Block, stage: Stage, shell: Shell, known: dict[str, str], _: str) -> str:
