@@ -13,7 +13,9 @@ from tests.job_programs.scenario import FAULTS, OF_SAGAS, RELEASE, STEP, Job, Sc
 pytestmark = pytest.mark.timeout(600)  # a trial has its own deadline, after which its history is printed
 
 SEEDS = (4, 8, 9, 11, 14, 19, 26, 28, 29, 30)
-"""Seeds that together cover every worker and fault. CI runs the first four, and `make check-release` the others."""
+"""Seeds that together cover every worker and fault."""
+CI_SEEDS = (4, 8, 9, 11, 30)
+"""Seed 30 is the only one of these with the outbox of SQLAlchemy, and with a stop timeout."""
 
 
 @pytest.fixture(scope="module")
@@ -39,7 +41,7 @@ def test_seeds_cover_sagas_children_and_cleanups_on_each_interpreter(kind: str) 
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", cases(range(1, 33), in_ci=SEEDS[:4]))
+@pytest.mark.parametrize("seed", cases(range(1, 33), in_ci=CI_SEEDS))
 def test_job_programs_keep_their_guarantees(seed: int, shared: trial.Servers, tmp_path: Path) -> None:
     violations, history = trial.run(generate(seed), shared, tmp_path)
     print(history.timeline())

@@ -38,7 +38,6 @@ def reports_of(host, folder, workers):
     return {file.stem: json.loads(file.read_text()) for file in folder.glob("*.report")}
 
 
-@pytest.mark.first_cases(6)
 @pytest.mark.parametrize(
     "history", cases(["only-imported", "used-before-fork", "replaced-workers"], in_ci=["used-before-fork"])
 )

@@ -16,7 +16,7 @@ from tests.harness.nodes.up_process import Up
 from tests.harness.small_disk import fill, small_disk
 from tests.harness.support import DEADLINE_S, call, require
 
-pytestmark = pytest.mark.release
+pytestmark = pytest.mark.slow
 
 
 def _increment(folder: Path) -> object:
@@ -79,6 +79,7 @@ def disk(tmp_path: Path) -> Iterator[Path]:
         yield mounted
 
 
+@pytest.mark.release
 def test_start_names_the_full_disk_whichever_write_fails(disk: Path) -> None:
     for pages in (0, 1, 2, 3, 4, 6, 7, 8, 9, 11):
         fill(disk, pages * 4096)
@@ -90,6 +91,7 @@ def test_start_names_the_full_disk_whichever_write_fails(disk: Path) -> None:
             shutil.rmtree(path) if path.is_dir() else path.unlink()
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize("is_freed", [False, True])
 def test_stop_after_a_full_disk_says_whether_a_publish_was_lost(disk: Path, is_freed: bool) -> None:
     up = Up(disk, nodes=1).ready()
@@ -115,6 +117,7 @@ def test_second_stop_signal_warns_and_exits_with_0(tmp_path: Path) -> None:
     assert "stopped, data is kept" not in up.said
 
 
+@pytest.mark.first_cases(1)
 @pytest.mark.parametrize("left", [b"", bytes(32)], ids=["full disk", "power loss"])
 def test_redis_gets_a_new_password_if_the_stored_one_was_never_written(tmp_path: Path, left: bytes) -> None:
     (data := tmp_path / "data").mkdir()

@@ -181,7 +181,7 @@ def test_near_cache_staleness_stays_bounded_during_slot_migration_and_cluster_fa
         check_invalidations_arrive(nodes, [LATE, *keys])
 
 
-@pytest.mark.release
+@pytest.mark.slow
 def test_near_cache_staleness_stays_bounded_during_sentinel_failover(tmp_path: Path) -> None:
     """The staleness bound outlasts the failover, so the failover drops the stale copy before it can expire."""
     with (

@@ -19,7 +19,7 @@ from tests.harness.nodes.raft_cluster import complete_replicas
 from tests.harness.redis.redis_servers import ask, redis_cluster, watched
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, free_port, redis_server, wait_until
 
-pytestmark = pytest.mark.release
+pytestmark = pytest.mark.slow
 
 BACKUP = ("--replica-priority", "0")
 CAN_LOSE = "can lose acknowledged messages"
@@ -94,6 +94,7 @@ def test_promoting_a_replica_with_priority_0_is_reported_as_a_possible_loss(tmp_
         assert node.post("/lock/acquire", {"resource": "held", "owner": "bob", "timeout": 0}).status != 200
 
 
+@pytest.mark.release
 def test_redis_cluster_ignores_priority_0_so_its_replicas_stay_in_sync(tmp_path: Path) -> None:
     with redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, replicas=1) as redis:
         for server in redis.servers:

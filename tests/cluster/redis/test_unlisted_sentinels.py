@@ -15,7 +15,7 @@ from tests.harness.redis.redis_servers import SERVICE, Watched, ask, hang, senti
 from tests.harness.redis.shipped_redis import AS_SHIPPED
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, cluster, wait_until
 
-pytestmark = pytest.mark.release
+pytestmark = pytest.mark.slow
 
 MINIMUM_1 = ("--min-replicas-to-write", "1")
 

@@ -22,6 +22,7 @@ from simpul_server.error_registry import FieldMissing, MessageUnknown, ScopeMiss
 from simpul_server.queue.jobs.find import Found
 from tests.harness.in_process.direct_jobs import HOUR_MS
 from tests.harness.in_process.direct_node import DirectNode
+from tests.harness.suite.release_tier import cases
 
 RUNS, DEAD, NEVER = "runs", "runs after a redrive", "never runs"
 KEPT = {"keep_finished_ms": HOUR_MS}
@@ -212,9 +213,10 @@ class Cell:
         return {(1, 0): RUNS, (0, 1): DEAD, (0, 0): NEVER}[before, await self.drain()]
 
 
-@pytest.mark.first_cases(7)
 @pytest.mark.slow
-@pytest.mark.parametrize("name", COMMANDS)
+@pytest.mark.parametrize(
+    "name", cases(COMMANDS, in_ci=["find", "cancel", "resume", "kick", "purge by id", "redrive", "rerun"])
+)
 async def test_response_of_repair_agrees_with_later_deliveries(direct_node: DirectNode, name: str) -> None:
     command = COMMANDS[name]
     for kind, (state, untouched) in itertools.product(KINDS, STATES.items()):
