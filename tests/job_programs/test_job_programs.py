@@ -15,7 +15,7 @@ pytestmark = pytest.mark.timeout(600)  # a trial has its own deadline, after whi
 SEEDS = (4, 8, 9, 11, 14, 19, 26, 28, 29, 30)
 """Seeds that together cover every worker and fault."""
 CI_SEEDS = (4, 8, 9, 11, 30)
-"""Seed 30 is the only one of these with the outbox of SQLAlchemy, and with a stop timeout."""
+"""The seeds that CI runs. Among them, only 30 uses SQLAlchemy's outbox and a stop timeout."""
 
 
 @pytest.fixture(scope="module")
