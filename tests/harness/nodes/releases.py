@@ -25,6 +25,7 @@ COMMITS = {
     "0.12.0": "22f8991f",
     "0.13.0": "33a910f1",
     "0.14.0": "b5a036f1",
+    "0.15.0": "cef51c49",
 }
 """The commit of each release, oldest first. No other test file names one."""
 LAYOUT_2_BUILD = "15a6938d"
