@@ -15,12 +15,12 @@ def evict(run: Runner, key: str, used_until_ms: int) -> list[int]:
 
 def test_a_value_is_evicted_only_if_it_was_not_used_since_the_given_time(run: Runner) -> None:
     put_evictable(run, "a")
-    assert (evict(run, "a", 1), bool(run.get("a"))) == ([0, 0], True)
-    assert (evict(run, "a", FAR_FUTURE_MS), run.get("a"), listed(run)) == ([1, 1], None, [])
-    assert evict(run, "a", FAR_FUTURE_MS) == [0, 1], "a node that comes second learns that the key is gone"
+    assert (evict(run, "a", 1), bool(run.get("a"))) == ([0, 0, 0], True)
+    assert (evict(run, "a", FAR_FUTURE_MS), run.get("a"), listed(run)) == ([1, 1, 0], None, [])
+    assert evict(run, "a", FAR_FUTURE_MS) == [0, 1, 0], "a node that comes second learns that the key is gone"
 
 
 def test_a_value_that_a_plain_put_has_replaced_stays(run: Runner) -> None:
     put_evictable(run, "a")
     version = run.put("a", b"2", ttl_ms=60_000).fields[0]
-    assert (evict(run, "a", FAR_FUTURE_MS), run.get("a"), listed(run)) == ([0, 1], (version, b"2"), [])
+    assert (evict(run, "a", FAR_FUTURE_MS), run.get("a"), listed(run)) == ([0, 1, 0], (version, b"2"), [])

@@ -1,5 +1,6 @@
 """How the memory of job streams is freed: by eviction, and at the end of a job's `keep`."""
 
+import re
 from collections.abc import AsyncIterator
 from typing import Any
 
@@ -101,6 +102,31 @@ async def test_oldest_streams_are_evicted_after_the_cache(
     assert (streaming_node.cached_count(), streaming_node.index_size()) == (cached_left, streams_left + cached_left)
     memory = streaming_node.link.memory
     assert (memory.eviction.is_exhausted, memory.refusal) == (warns, None)
+    evictor = streaming_node.caches.evictor
+    assert (evictor.evicted_streams, evictor.evicted) == (20 - streams_left, cached - cached_left)
+
+
+async def test_stream_evictions_are_logged_at_most_once_a_minute(
+    streaming_node: StreamingNode, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
+) -> None:
+    for now_s in (0, 59, 60):
+        monkeypatch.setattr(eviction, "steady_s", lambda now_s=now_s: now_s)
+        await streaming_node.start_jobs(2)
+        await streaming_node.evict(81)
+        await streaming_node.ask("/queue/delete", topic="{a}", force=True)
+    assert re.findall(r"streams of jobs are evicted \((\d+) since", caplog.text) == ["2", "6"]
+
+
+async def test_expired_streams_and_evicted_outcomes_do_not_count_as_stream_evictions(
+    streaming_node: StreamingNode, caplog: pytest.LogCaptureFixture
+) -> None:
+    await streaming_node.start_jobs(2)
+    streaming_node.link.ask("DEL", *(stream_key(streaming_node.topic, job_id) for job_id in (b"00", b"01")))
+    await streaming_node.ask("/cache/put", key="{a}", value=1, ttl_ms=HOUR_MS, evictable=True, request_id="r" * 16)
+    assert streaming_node.index_size() == 4
+    await streaming_node.evict(90)
+    assert (streaming_node.index_size(), streaming_node.caches.evictor.evicted_streams) == (0, 0)
+    assert "streams of jobs" not in caplog.text
 
 
 @pytest.mark.parametrize(("other_percent", "is_refused"), [(84, False), (86, True)])
@@ -127,6 +153,7 @@ async def test_streams_that_another_node_has_just_evicted_count_as_freed(streami
     streaming_node.scripts.before["cache.list_evictable"] = evict_first
     await streaming_node.evict(62)
     assert (len(streaming_node.streams()), streaming_node.cached_count()) == (16, 4)
+    assert streaming_node.caches.evictor.evicted_streams == 0, "the other node has counted them"
 
 
 async def test_overestimated_cache_evicts_no_stream(streaming_node: StreamingNode) -> None:
