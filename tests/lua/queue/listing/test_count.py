@@ -17,7 +17,11 @@ COUNTS = (
     "ready_after_ms",
     "finished",
     "expired",
+    "dropped",
+    "paused_in",
+    "paused_out",
 )
+USUALLY_ZERO = COUNTS[COUNTS.index("is_full") :]
 
 
 def test_several_topics_are_counted_as_each_alone(run: Runner) -> None:
@@ -34,9 +38,10 @@ def test_several_topics_are_counted_as_each_alone(run: Runner) -> None:
         alone, together = run.counted(topic), dict(zip(COUNTS, counts[len(COUNTS) * number :], strict=False))
         assert abs(alone.pop("age") - together.pop("age")) < 1_000
         assert (together.pop("longest_delivery_ms") < 0) == (together["inflight"] == 0)
-        assert [together.pop(name) for name in COUNTS[-4:]] == [0, 0, 0, 0]
+        assert {together.pop(name) for name in USUALLY_ZERO} == {0}
         assert together.items() <= alone.items()
-    assert counts[3 * len(COUNTS) :] == [-1, 0, 0, -1, 0, 0, 0, -1, 0, 0, 0, 0], "a topic that does not exist"
+    of_missing_topic = counts[3 * len(COUNTS) :]
+    assert of_missing_topic == [-1, 0, 0, -1, 0, 0, 0, -1] + [0] * len(USUALLY_ZERO)
 
 
 def test_the_longest_delivery_is_measured_from_its_start_despite_extensions(run: Runner) -> None:

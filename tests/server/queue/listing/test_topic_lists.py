@@ -95,6 +95,26 @@ async def test_listed_topic_shows_its_counts_and_ages(direct_node: DirectNode) -
     assert (after["inflight"], after["oldest_age_ms"], after["longest_delivery_ms"] is None) == (2, None, False)
 
 
+@pytest.mark.parametrize("is_summed_up", [False, True])
+async def test_sort_paused_lists_paused_topics_and_subscriptions_first(
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch, is_summed_up: bool
+) -> None:
+    await publish(direct_node, "active")
+    await direct_node.ask("/queue/pause", topic="empty", publish=True)
+    await direct_node.ask("/queue/subscribe", topic="events", subscription="audit")
+    await direct_node.ask("/queue/pause", topic="events", subscription="audit", consume=True)
+    if is_summed_up:
+        monkeypatch.setattr(cached_list, "KEPT_FROM", 2)
+        await own(direct_node).count()
+    topics = (await direct_node.ask("/queues", sort="paused"))["topics"]
+    assert [(topic["topic"], topic["subscription"], topic["paused_in"], topic["paused_out"]) for topic in topics] == [
+        ("empty", None, True, False),
+        ("events", "audit", False, True),
+        ("active", None, False, False),
+        ("events", None, False, False),
+    ]
+
+
 def test_what_began_in_this_millisecond_has_an_age() -> None:
     counted = Counted(b"t", Keys("test").partitions[0], 5, 1, 0, 1, 0, 0, 0, 0, longest_delivery_ms=0)
     listed = _listed(counted, {counted.partition.ready + b"t": (0.0, 0.0)})
