@@ -13,3 +13,7 @@ def test_lease_clock_counts_suspended_time_where_the_system_supports_it() -> Non
     assert clock.COUNTS_FROM_BOOT
     before = time.clock_gettime(time.CLOCK_BOOTTIME)
     assert before <= clock.steady_s() <= time.clock_gettime(time.CLOCK_BOOTTIME)
+
+
+def test_boot_id_is_known_and_stable() -> None:
+    assert clock.boot_id() == clock.boot_id() != ""

@@ -4,6 +4,7 @@ The clocks are two numbers in shared memory. libfaketime would read a file for e
 Redis command.
 """
 
+import ctypes
 import hashlib
 import mmap
 import os
@@ -24,7 +25,7 @@ _START_US = 1_000_000
 @cache
 def skip_reason() -> str:
     """Return why the simulator cannot run on this machine, or an empty string if it can."""
-    if sys.platform != "linux":
+    if sys.platform != "linux" or not hasattr(ctypes.CDLL(None), "prctl"):  # the imitation of macOS lacks it
         return "only Linux lets the tests set the clock of Redis"
     if not shutil.which("cc"):
         return f"there is no C compiler {_INSTALL}"

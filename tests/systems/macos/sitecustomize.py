@@ -10,7 +10,7 @@ import time
 
 del select.POLLRDHUP, time.CLOCK_BOOTTIME, os.waitid, os.fdatasync, os.sched_getaffinity
 socket.TCP_KEEPALIVE = socket.TCP_KEEPIDLE
-del socket.TCP_KEEPIDLE
+del socket.TCP_KEEPIDLE, socket.SOCK_SEQPACKET
 
 _setrlimit, _exists, _symbol = resource.setrlimit, os.path.exists, ctypes.CDLL.__getitem__
 _setrlimit(resource.RLIMIT_NOFILE, (256, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))

@@ -23,6 +23,13 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> list[float]:
     return now
 
 
+@pytest.fixture
+def same_boot(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Makes a test independent of how the system identifies its boot, which test_clock.py checks."""
+    monkeypatch.setattr(lease_file, "COUNTS_FROM_BOOT", True)
+    monkeypatch.setattr(lease_file, "boot_id", lambda: "this boot")
+
+
 def grant(made: Leases, sent_at: float, ttl_ms: int = 1_000, *, owner: bytes = OWNER, token: int = 7) -> None:
     made.granted(LOCK, owner, token, "exclusive", ttl_ms, sent_at=sent_at)
 
@@ -185,6 +192,7 @@ def test_a_hold_is_proven_if_it_was_seen_after_every_doubt_of_this_generation(cl
     assert not made.is_proven(LOCK, OWNER, 2), "a later state of it may be among the forgotten ones"
 
 
+@pytest.mark.usefixtures("same_boot")
 def test_lease_file_restores_all_leases_in_the_next_process(
     tmp_path: Path, clock: list[float], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -207,6 +215,7 @@ def test_lease_file_restores_all_leases_in_the_next_process(
     assert not started.is_proven(b"\xff", OWNER, 2)
 
 
+@pytest.mark.usefixtures("same_boot")
 def test_lease_file_of_release_0_1_0_has_only_the_end_of_the_last_lease(tmp_path: Path) -> None:
     note, started = tmp_path / "leases.json", Leases()
     note.write_text(json.dumps({"boot": lease_file.boot_id(), "ends_at": 130.5}))
