@@ -6,11 +6,13 @@ from pathlib import Path
 import pytest
 
 from simpul_server.lock.holds.hold import _hold, client_ms
+from tests.harness.forking import forks_with_threads
 from tests.mutation.python_injection import PythonInjector, inject
 from tests.mutation.python_operators import mutants_of
 from tests.simulator.forks import in_fork
 
 
+@forks_with_threads
 def test_a_line_is_recorded_for_each_test_that_runs_it() -> None:
     def covered_twice() -> list[set[str]]:
         injector, found = PythonInjector(Path(), {}), []
@@ -24,6 +26,7 @@ def test_a_line_is_recorded_for_each_test_that_runs_it() -> None:
 
 
 @pytest.mark.slow
+@forks_with_threads
 def test_injection_works_while_a_node_freezes_objects() -> None:
     name = "service/simpul_server/lock/holds/hold.py:_hold:never:1"
     (mutant,) = (one for one in mutants_of("service/simpul_server/lock/holds/hold.py") if one.name == name)

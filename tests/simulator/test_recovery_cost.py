@@ -6,6 +6,7 @@ import pytest
 
 from simpul_server.keys import PARTITIONS
 from tests.chaos.world import SETTINGS
+from tests.harness.forking import forks_with_threads
 from tests.simulator.cluster import simulated_cluster
 from tests.simulator.faults import redis_restarts, restart_redis_with
 from tests.simulator.forks import in_fork
@@ -33,6 +34,7 @@ def _calls_after_all_data_is_lost() -> dict[str, int]:
 
 
 @pytest.mark.release
+@forks_with_threads
 def test_due_topics_are_checked_only_a_few_times_per_partition_after_data_loss() -> None:
     calls = in_fork(_calls_after_all_data_is_lost)
     # Partitions are checked at the new generation, when its quarantine ends, and a few more times.
@@ -58,6 +60,7 @@ def _seconds_without_redis() -> float:
 
 
 @pytest.mark.release
+@forks_with_threads
 def test_a_node_far_from_redis_takes_few_round_trips_to_serve_again() -> None:
     assert in_fork(_seconds_without_redis) < 3
 
@@ -82,5 +85,6 @@ def _generations_of_a_promotion() -> int:
 
 
 @pytest.mark.release
+@forks_with_threads
 def test_a_promoted_primary_without_a_replica_costs_one_generation() -> None:
     assert in_fork(_generations_of_a_promotion) == 1

@@ -7,6 +7,7 @@ from contextlib import closing
 
 import pytest
 
+from tests.harness.forking import forks_with_threads
 from tests.harness.support import ROOT
 from tests.simulator.clients import programs
 from tests.simulator.coverage import Coverage
@@ -21,12 +22,14 @@ SEEDS = 10
 
 
 @pytest.mark.slow
+@forks_with_threads
 def test_many_seeds_begin_at_once() -> None:
     with closing(run_specs([Spec(seed) for seed in range(20_000)], jobs=1)) as runs:
         assert next(runs).requests
 
 
 @pytest.mark.slow
+@forks_with_threads
 def test_no_guarantee_is_violated() -> None:
     coverage, requests = Coverage(), 0
     for result in run_specs([Spec(seed) for seed in range(SEEDS)], jobs=2):
@@ -47,6 +50,7 @@ def _is_varied_and_short(plan: Plan) -> bool:
 
 
 @pytest.mark.release
+@forks_with_threads
 def test_a_seed_repeats_a_run_byte_for_byte_with_all_its_faults_and_clients() -> None:
     spec = Spec(next(plans_with(_is_varied_and_short)).seed, with_digest=True)
     (result,) = run_specs([spec], jobs=1)

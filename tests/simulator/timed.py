@@ -33,6 +33,7 @@ from simpul_server.decisions.node import reporter
 from simpul_server.decisions.node.reporter import REPORTS_PER_DELEGATION
 from simpul_server.store.lua_build.bundle import ScriptSet
 from tests.harness import support
+from tests.harness.forking import forks_with_threads
 from tests.harness.support import Answer, HttpNode
 from tests.simulator.checkpoint import Checkpoint
 from tests.simulator.cluster import Cluster, simulated_cluster
@@ -385,7 +386,9 @@ def on_virtual_time(test: Test[_Parameters]) -> Callable[_Parameters, None]:
     run.__signature__ = signature.replace(parameters=[*signature.parameters.values()][1:])  # type: ignore[attr-defined]
     del run.__wrapped__
     tests[test.__module__, test.__qualname__] = test
-    return pytest.mark.skipif(bool(determinism.skip_reason()), reason=determinism.skip_reason() or "it can run")(run)
+    skip_reason = determinism.skip_reason()
+    needs_simulator = pytest.mark.skipif(bool(skip_reason), reason=skip_reason or "it can run")
+    return needs_simulator(forks_with_threads(run))
 
 
 def is_on_virtual_time(test: Callable[..., object]) -> bool:

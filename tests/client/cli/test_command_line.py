@@ -17,6 +17,7 @@ from simpul.errors import FieldInvalid, StoreUnavailable
 
 from tests.client.cli.processes import PROGRAM, pids, run, running
 from tests.harness.clients.client_clock import LEASE_S
+from tests.harness.forking import forks_with_threads
 from tests.harness.process_state import is_running
 from tests.harness.support import DEADLINE_S, wait_until
 
@@ -145,6 +146,7 @@ def test_a_command_ends_when_one_of_the_two_processes_that_guard_it_is_killed(sp
         sp.lock(lock, wait=DEADLINE_S).acquire().release()
 
 
+@forks_with_threads
 def test_a_command_has_the_terminal_when_it_asks_for_it(name: Name) -> None:
     script = "read line; echo got $line; read line"
     process, terminal = pty.fork()

@@ -11,6 +11,7 @@ from simpul.common.clock import steady_s
 from simpul.errors import LeaseUnproven
 
 from tests.harness.clients.client_clock import LEASE_S
+from tests.harness.forking import forks_with_threads
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 pytestmark = pytest.mark.slow
@@ -79,6 +80,7 @@ def test_renewals_near_the_end_of_max_hold_come_at_a_slow_pace(sp, name, client_
     assert held.lost.wait(DEADLINE_S)
 
 
+@forks_with_threads
 def test_forked_child_renews_its_own_locks(sp, name, client_clock):
     with sp.lock(name(), ttl=LEASE_S):
         if (child := os.fork()) == 0:

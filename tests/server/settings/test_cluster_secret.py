@@ -10,6 +10,7 @@ import pytest
 
 from simpul_server.settings import cluster_secret
 from simpul_server.settings.config import Config, ConfigError, load
+from tests.harness.forking import forks_with_threads
 
 LOCAL = {"PEERS": "http://127.0.0.1:8001,http://localhost:8002,http://[::1]:8003", "SELF_URL": "http://localhost:8002"}
 REMOTE = {"PEERS": "http://n1:8001,http://n2:8001,http://n3:8001", "SELF_URL": "http://n1:8001"}
@@ -22,6 +23,7 @@ def file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return cluster_secret.file_of_user()
 
 
+@forks_with_threads
 def test_loopback_nodes_that_start_at_once_share_a_generated_secret(file: Path) -> None:
     with ProcessPoolExecutor(8, mp_context=get_context("fork")) as pool:
         found = set(pool.map(cluster_secret.of, [load(LOCAL)] * 32))

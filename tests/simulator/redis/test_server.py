@@ -10,6 +10,7 @@ import pytest
 
 from simpul_server.store.connection.incarnation import parse
 from simpul_server.store.lua_build import bundle
+from tests.harness.forking import forks_with_threads
 from tests.harness.support import wait_until
 from tests.simulator.forks import in_fork
 from tests.simulator.redis import determinism
@@ -157,6 +158,7 @@ def test_writes_are_refused_for_a_while(valkey: DeterministicValkey, refusal: Re
     assert (valkey.exchange("a", call("SET", "key", "old") + call("INFO")) == before) == (refusal != "READONLY")
 
 
+@forks_with_threads
 def test_a_reset_ends_what_a_fork_of_this_process_began(valkey: DeterministicValkey) -> None:
     in_fork(lambda: valkey.refuse_writes("READONLY"))
     valkey.reset()
@@ -171,6 +173,7 @@ def _start_and_leave() -> tuple[int, Path]:
 
 
 @pytest.mark.slow
+@forks_with_threads
 def test_a_server_ends_with_the_process_that_started_it() -> None:
     pid, folder = in_fork(_start_and_leave)
     wait_until(lambda: not Path(f"/proc/{pid}").exists(), "the server to end")

@@ -5,9 +5,11 @@ import signal
 import sys
 from multiprocessing import get_context
 
+from tests.harness.forking import forks_with_threads
 from tests.simulator.forks import in_fork
 
 
+@forks_with_threads
 def test_work_ends_when_the_process_that_waits_for_it_is_killed() -> None:
     reading, writing = os.pipe()
 
@@ -25,6 +27,7 @@ def test_work_ends_when_the_process_that_waits_for_it_is_killed() -> None:
         assert not pipe.read(1), "somebody can still write"
 
 
+@forks_with_threads
 def test_a_sigterm_during_the_fork_is_not_lost() -> None:
     """Python ignores an exception that a signal handler raises inside a fork hook, such as that of `logging`."""
 

@@ -7,6 +7,7 @@ import pytest
 
 from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.workload import ClientFunction
+from tests.harness.forking import forks_with_threads
 from tests.simulator.clients.concurrent_puts import CONCURRENT_PUTS
 from tests.simulator.forks import in_fork
 from tests.simulator.known_bugs import KNOWN_BUGS, KnownBug, find
@@ -21,6 +22,7 @@ RUNS_MAX = 3
 
 @pytest.mark.parametrize("one", KNOWN_BUGS, ids=lambda one: one.name)
 @pytest.mark.release
+@forks_with_threads
 def test_a_known_bug_applies_to_the_sources(one: KnownBug) -> None:
     in_fork(one.inject)
 
@@ -40,6 +42,7 @@ def _only(clients: Sequence[ClientFunction], plan: Plan) -> Spec:
     ],
     ids=("dead letters", "combined puts"),
 )
+@forks_with_threads
 def test_a_known_bug_is_found(name: str, clients: Sequence[ClientFunction]) -> None:
     (one,) = (one for one in KNOWN_BUGS if one.name == name)
     plans = plans_with(lambda plan: set(clients) <= set(plan.clients) and plan.ends_at_s >= DURATION_S_MIN)
