@@ -7,7 +7,14 @@ import pytest
 
 from tests.typescript.package import SOURCES, install, run
 
-SUITES = ["transformer.mjs", "unawaited.mjs", "host-process.mjs", "streams.mjs", "mistaken-arguments.mjs"]
+SUITES = [
+    "transformer.mjs",
+    "unawaited.mjs",
+    "host-process.mjs",
+    "streams.mjs",
+    "mistaken-arguments.mjs",
+    "generators.mjs",
+]
 
 
 @pytest.fixture(scope="module")
