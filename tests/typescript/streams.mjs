@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { AsyncResource } from "node:async_hooks";
 import { getEventListeners, once } from "node:events";
+import { Readable } from "node:stream";
 import { test } from "node:test";
 import { setImmediate as nextIteration, setTimeout as delay } from "node:timers/promises";
 
@@ -15,6 +16,7 @@ import {
   HANG_MS,
   internals,
   KEEP,
+  mockNode,
   mockWorker,
   NEVER,
   output,
@@ -266,6 +268,35 @@ test("a reader continues after a break, and ends at an abort or a close", async 
   assert.deepEqual(await read(job, { after: "unknown" }), ["gap", "begin null", "null: 1"]);
   await assert.rejects(job.stream({ from: after }).next(), TypeError);
 });
+
+for (const [title, startReading] of [
+  ["cancelling a ReadableStream", readAsWebStream],
+  ["destroying a Readable", (items) => readAsNodeStream(items)],
+  ["destroying a Readable with an error", (items) => readAsNodeStream(items, new Error("the browser has left"))],
+]) {
+  test(`${title} closes the connection of a waiting reader without a signal`, async (t) => {
+    const { address, requests } = await mockNode(t, () => NEVER);
+    const stopReading = startReading(client(t, { urls: address }).sp.job("t", "a").stream());
+    await until(() => requests.length === 1);
+    const stopped = stopReading();
+    await until(() => requests[0].socket.destroyed);
+    await stopped;
+  });
+}
+
+function readAsWebStream(items) {
+  const reader = ReadableStream.from(items).getReader();
+  const reading = reader.read();
+  return () => Promise.all([reader.cancel(), reading]);
+}
+
+function readAsNodeStream(items, error) {
+  const readable = Readable.from(items).resume();
+  return async () => {
+    const [thrown] = await once(readable.destroy(error), error ? "error" : "close");
+    assert.equal(thrown, error);
+  };
+}
 
 for (const [kind, warning] of [
   ["worker", /needs `keepMs`/],

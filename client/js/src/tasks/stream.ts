@@ -3,6 +3,7 @@
 import type { Schemas } from "../common/api";
 import { now, sleep } from "../common/clock";
 import { clientClosed, explainOldNodes } from "../common/errors";
+import { hide } from "../common/hide";
 import type { Transport } from "../transport/transport";
 import { CHECK_EVERY_MS, ResultWait } from "./result-waits";
 import type { WorkerChecks } from "./worker-check";
@@ -24,6 +25,36 @@ export interface StreamOptions {
   after?: string | null;
   /** Ends the reading with the signal's reason, also while it waits for an item. */
   signal?: AbortSignal;
+}
+
+/**
+ * @internal A generator queues `return` and `throw` behind a pending `next`. So a cancelled stream would keep its
+ * connection until the job's next item. Here both abort the signal of `read` first, and the pending `next` is done.
+ */
+export function interruptible<Item>(
+  read: (signal: AbortSignal) => AsyncGenerator<Item, void>,
+): AsyncGenerator<Item, void> {
+  const controller = new AbortController();
+  const { signal } = controller;
+  async function* untilAborted() {
+    try {
+      yield* read(signal);
+    } catch (error) {
+      if (!signal.aborted || error !== signal.reason) throw error;
+    }
+  }
+  const items = untilAborted();
+  const [finish, fail] = [items.return.bind(items), items.throw.bind(items)];
+  items.return = (value) => {
+    controller.abort();
+    return finish(value);
+  };
+  items.throw = (error) => {
+    controller.abort();
+    return fail(error);
+  };
+  hide(items, "return", "throw");
+  return items;
 }
 
 /** @internal It has a request or a timer only while its caller waits, so an early `break` leaves nothing behind. */
