@@ -18,6 +18,7 @@ import {
   KEEP,
   listen,
   mockNode,
+  NEVER,
   range,
   shorten,
   until,
@@ -355,6 +356,38 @@ test("a worker warns when another program changes the times of its schedule, but
   current.sp.tasks("deployed").worker({ report() {} });
   await until(() => current.log.warnings.length);
   assert.match(current.log.warnings[0], /nightly of deployed has the times .*0 3 \*.* has declared .*0 4 \*/);
+});
+
+test("a worker stops asking only for a schedule that is both missing and past its end", async (t) => {
+  shorten(t, "queue/declarations", "CHECK_EVERY_MS", 1);
+  const ends = { ended: new Date(1), stored: new Date(1), running: new Date("2200-01-01"), endless: undefined };
+  const asked = [];
+  const get = (path) => {
+    const topic = new URL(path, "http://node").searchParams.get("topic");
+    if (path.startsWith("/schedules")) asked.push(topic);
+    return { schedules: topic === "stored" ? [{ name: "s" }] : [] };
+  };
+  const { address } = await mockNode(t, ({ body }) => (body.wait_ms ? NEVER : [200, { next_ms: [] }]), get);
+  const { sp } = client(t, { urls: address });
+  for (const [topic, endsAt] of Object.entries(ends)) await sp.topic(topic).schedule("s", 1, { everyMs: 1000, endsAt });
+  asked.length = 0;
+  sp.topic("t").worker(assert.fail);
+  await until(() => asked.length >= 4);
+  assert.deepEqual(asked.slice(0, 4), ["stored", "running", "endless", "stored"]);
+});
+
+test("a schedule that has ended is not sent again each time that Redis is emptied", async (t) => {
+  shorten(t, "queue/declarations", "CHECK_EVERY_MS", 1);
+  let [generation, response] = [0, [200, { next_ms: [] }]];
+  const get = () => ({ generation, at_ms: 0, schedules: [] });
+  const respond = ({ body }) => (body.name === "ended" ? response : [200, { next_ms: [] }]);
+  const { address, requests } = await mockNode(t, respond, get);
+  const topic = client(t, { urls: address }).sp.topic("t");
+  for (const name of ["ended", "endless"]) await topic.schedule(name, 1, { everyMs: 1000 });
+  response = [422, { code: "field_invalid", retry: "no", reason: "is over before the first tick" }];
+  const sent = (name) => requests.filter(({ body }) => body.name === name).length;
+  for (generation of [1, 2]) await until(() => sent("endless") > generation);
+  assert.equal(sent("ended"), 2);
 });
 
 test("a cron step that is larger than its field causes one warning", async (t) => {
