@@ -5,6 +5,8 @@ import { EventEmitter } from "node:events";
 import { test } from "node:test";
 import { inspect } from "node:util";
 
+import { Retry } from "simpul";
+
 import { client, durable, HANG_MS, internals } from "./helpers.mjs";
 
 internals("steps/run").BRIEF_WAIT_MS = HANG_MS; // a slow node would cause gaps
@@ -35,6 +37,43 @@ for (const value of [...MISREAD, ...MEANT]) {
       await (value ? assert.rejects(putting, { code: "key_absent" }) : putting);
     }
     assertWarnings(log, ...warnings);
+  });
+}
+
+const STORED = { ttlMs: 60_000 };
+
+for (const [title, flag, call] of [
+  ["withLock", "shared", (sp, key, flags) => sp.withLock(key, flags, () => {})],
+  ["acquire", "shared", async (sp, key, flags) => (await sp.acquire([key, `${key}:2`], flags)).release()],
+  ["put", "evictable", (sp, key, flags) => sp.cache.put(key, 1, { ...STORED, ...flags })],
+  ["putMany", "evictable", (sp, key, flags) => sp.cache.putMany({ [key]: 1 }, { ...STORED, ...flags })],
+  ["getOrPut", "evictable", (sp, key, flags) => sp.cache.getOrPut(key, { ...STORED, ...flags }, () => 1)],
+  ["get", "strong", (sp, key, flags) => sp.cache.get(key, flags)],
+  ["getMany", "strong", (sp, key, flags) => sp.cache.getMany([key], flags)],
+  ["rateLimit", "failFast", (sp, key, flags) => sp.rateLimit(key, { limit: 1, perMs: 1000, ...flags })],
+  ["runWorkers", "burst", runAndClose],
+]) {
+  test(`${flag} of ${title} gets one warning, and only for a text that means false`, async (t) => {
+    const { sp, log } = client(t);
+    for (const value of [true, false, "true", "1", 2]) await call(sp, randomUUID(), { [flag]: value });
+    assertWarnings(log);
+    for (const value of ["False", "0"]) await call(sp, randomUUID(), { [flag]: value });
+    assertWarnings(log, new RegExp(`^${flag}: 'False' counts as true`));
+  });
+}
+
+function runAndClose(sp, topic, options) {
+  sp.topic(topic).worker(assert.fail);
+  return Promise.all([sp.runWorkers(options), sp.close()]);
+}
+
+for (const place of ["task", "step"]) {
+  test(`countAttempt of a Retry in a ${place} gets a warning for a text that means false`, async (t) => {
+    const errors = [new Retry("busy", { countAttempt: "false", delayMs: 1 })];
+    const work = () => (errors.length > 0 ? Promise.reject(errors.pop()) : undefined);
+    const { job, log } = await durable(t, ({ retrying }) => (place === "step" ? retrying().step("a", work) : work()));
+    await job.result();
+    assert.match(log.warnings.join(), /countAttempt: 'false' counts as true/);
   });
 }
 
