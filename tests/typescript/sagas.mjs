@@ -232,6 +232,17 @@ test("the cleanups of a job that is cancelled in its sleep run in reverse order"
   assert.deepEqual(events, ["payment", "stock"]);
 });
 
+test("the log of a failed saga does not advise a redrive, which would skip it", async (t) => {
+  const run = async ({ onFailure }) => {
+    await onFailure("undo", tasks.call("undo", []));
+    throw new Reject("sold out");
+  };
+  const { job, tasks, log } = await durable(t, run, { undo() {} });
+  await until(() => log.errors.length === 1);
+  assert.equal((await tasks.topic.redrive([job.id])).skippedJobs.length, 1);
+  assert.match(log.errors[0], /on attempt 1 and is now a dead letter, which is not retried: Reject: sold out/);
+});
+
 const cancelled = (job, { signal, progress }) =>
   Promise.all([once(signal, "abort"), job.cancel().then(() => signal.aborted || progress(1))]);
 
