@@ -85,6 +85,13 @@ for (const options of [{ olderThanMs: 0 }, { ids: ["b"] }, { limit: null, signal
   });
 }
 
+test("the refusal of a bound purge names an arrow function for the same state", async (t) => {
+  const { topic } = await topicWithMessage(t);
+  const tick = { date: new Date() }; // as node-cron passes it
+  await assert.rejects(topic.purge.bind(topic, "ready")(tick), /write \(\) => topic\.purge\("ready"\)\./);
+  await assert.rejects(topic.purge.bind(topic, "dead")(tick), /write \(\) => topic\.purge\("dead"\)\./);
+});
+
 test("purge accepts a signal, undefined options and the arguments of map without a warning", async (t) => {
   const { signal } = new AbortController();
   for (const extra of [[{ signal }], [signal], [{ olderThanMs: undefined }], [null], [1, ["dead", "ready"]]]) {
