@@ -175,6 +175,13 @@ test("values are plain JSON with a transformer, and those without that form are 
   assert.equal(log.warnings.length, 1);
 });
 
+test("a Buffer is emitted as its JSON without a warning", async (t) => {
+  const { job, log } = await durable(t, ({ emit }) => emit(Buffer.from("a")));
+  const values = [];
+  for await (const { kind, value } of job.stream()) if (kind === "value") values.push(value);
+  assert.deepEqual([values, log.warnings], [[{ type: "Buffer", data: [97] }], []]);
+});
+
 for (const [path, requestFor, ending] of [
   ["/queue/ack", ({ topic, receipt }) => ({ topic, receipts: [receipt] }), []],
   ["/atomic", ({ topic, receipt }) => ({ operations: [{ op: "queue.ack", topic, receipt }] }), []],
@@ -513,18 +520,12 @@ test("a job that exceeds its time limit while it emits gets no warning about a g
   assert.doesNotMatch(String(log.warnings), /gap/);
 });
 
-for (const [title, value, warning] of [
-  ["a Buffer", Buffer.from("line"), /binary data \(Buffer\).*Decode/],
-  ["a nested Uint8Array", { stdout: [new Uint8Array(1)] }, /binary data \(Uint8Array\).*Decode/],
-  ["an ArrayBuffer", new ArrayBuffer(1), /has a gap.*ArrayBuffer/],
-]) {
-  test(`a job that emits ${title} gets one warning`, async (t) => {
-    const { job, log } = await durable(t, ({ emit }) => [value, value].forEach(emit));
-    await job.result();
-    assert.equal(log.warnings.length, 1);
-    assert.match(log.warnings[0], warning);
-  });
-}
+test("a job that emits an ArrayBuffer gets one warning", async (t) => {
+  const { job, log } = await durable(t, ({ emit }) => [new ArrayBuffer(1), new ArrayBuffer(1)].forEach(emit));
+  await job.result();
+  assert.equal(log.warnings.length, 1);
+  assert.match(log.warnings[0], /has a gap.*ArrayBuffer/);
+});
 
 test("a stream works with fake timers, and no timer or abandoned reader keeps the process alive", async () => {
   const printed = await output(`

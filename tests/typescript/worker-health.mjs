@@ -1,4 +1,4 @@
-// A worker's health, and workers with different tasks. test_package.py runs this beside the installed package.
+// A worker's health. test_package.py runs this beside the installed package.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
@@ -38,41 +38,4 @@ test("a busy worker learns of a revoked key from its heartbeat", async (t) => {
   await until(() => worker.health().ready);
   open(refusal(401, "key_unknown"));
   await until(() => !worker.health().live);
-});
-
-test("a second worker with other tasks on the same topic gets a warning, also in another client", (t) => {
-  const [first, second] = [client(t), client(t)];
-  first.sp.tasks("mixed").worker({ send() {}, resize() {} });
-  for (const { sp, log } of [first, second]) {
-    sp.tasks("mixed").worker({ send() {}, bill() {} });
-    assert.match(log.warnings.join(), /^Two workers of mixed .* only one has bill, resize\./);
-  }
-});
-
-test("two workers start with a module whose exports are not initialized yet", (t) => {
-  const uninitialized = () => {
-    throw new ReferenceError("send is not defined");
-  };
-  const loading = new Proxy({ send() {} }, { get: uninitialized, getOwnPropertyDescriptor: uninitialized });
-  const { sp, log } = client(t);
-  sp.tasks("loading").worker(loading);
-  sp.tasks("loading").worker(loading);
-  assert.deepEqual(log.warnings, []);
-});
-
-test("equal tasks, another topic, another cluster and a replaced worker get no warning", async (t) => {
-  class Mails {
-    sender = "shop";
-    send() {}
-  }
-  const { sp, log } = client(t);
-  const workers = [{ send() {} }, new Mails()].map((functions) => sp.tasks("equal").worker(functions));
-  sp.tasks("other").worker({ bill() {} });
-  const { address } = await mockNode(t, ({ body }) => (body.wait_ms ? NEVER : [200, {}]));
-  client(t, { urls: address, log })
-    .sp.tasks("equal")
-    .worker({ bill() {} });
-  workers.forEach((worker) => void worker.stop());
-  sp.tasks("equal").worker({ send() {}, added() {} });
-  assert.deepEqual(log.warnings, []);
 });
