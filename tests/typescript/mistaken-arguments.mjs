@@ -105,7 +105,7 @@ test("purge ignores an age, a date or a second state with one warning", async (t
   for (const second of [60_000, new Date(), "dead"]) {
     const { topic, log } = await topicWithMessage(t);
     assert.deepEqual([await topic.purge("ready", second), await topic.purge("ready", second)], [1, 0]);
-    assertWarnings(log, /^purge ignores/);
+    assertWarnings(log, /^purge ignores.*=> topic\.purge/);
   }
 });
 
@@ -113,7 +113,7 @@ test("kick and redrive ignore options after the ids with a warning", async (t) =
   const { topic, log } = await topicWithMessage(t, { delayMs: 600_000 });
   assert.equal(await topic.kick(["a"], { delayMs: 5000 }), 1);
   assert.equal((await topic.redrive([], { restart: true })).redriven, 0);
-  assertWarnings(log, /^kick ignores/, /^redrive ignores/);
+  assertWarnings(log, /^kick ignores.*=> topic\.kick\(ids\)/, /^redrive ignores.*=> topic\.redrive\(ids\)/);
 });
 
 test("kick and redrive accept a callback's index without a warning", async (t) => {
@@ -126,7 +126,7 @@ test("getOrPut ignores options after its function with a warning", async (t) => 
   const { sp, log } = client(t);
   await sp.cache.put("late options", "old");
   assert.equal(await sp.cache.getOrPut("late options", {}, assert.fail, { refresh: true }), "old");
-  assertWarnings(log, /^getOrPut ignores/);
+  assertWarnings(log, /^getOrPut ignores.*=> cache\.getOrPut/);
 });
 
 test("stream warns of a listener and of a signal in place of its options", (t) => {
@@ -141,7 +141,7 @@ function sendText(listener, second) {
 }
 
 for (const [what, run, warnings] of [
-  ["an event's text", (job) => job.emit("token", "Hello"), [/^emit ignores/]],
+  ["an event's text", (job) => job.emit("token", "Hello"), [/^emit ignores.*=> job\.emit\(value\)/]],
   ["an event's object", (job) => job.emit("token", { text: "Hello" }), [/^emit ignores/]],
   ["the arguments of forEach", (job) => ["token"].forEach(job.emit, job), []],
   ["an SDK's text so far", (job) => sendText(job.emit.bind(job), "the token"), []],

@@ -14,6 +14,7 @@ SUITES = [
     "streams.mjs",
     "mistaken-arguments.mjs",
     "generators.mjs",
+    "intent-warnings.mjs",
 ]
 
 

@@ -10,6 +10,7 @@ export function warnOfOwnId(log: Logger, topic: string, { id, duplicate }: Publi
   if (job?.topic !== topic || job.id !== id) return;
   log.warn(
     `Job "${id}" of ${topic} enqueued its own id, which is still in use, so no successor was stored. ` +
-      "Give each successor a new id, for example with the number of its round.",
+      "Give each successor a new id, for example with the number of its round. " +
+      "If you want no successor, skip the call when the id is currentJob().id.",
   );
 }

@@ -4,6 +4,7 @@ import type { Schemas } from "../common/api";
 import type { Logger } from "../common/log";
 
 const KNOWN_MAX = 10_000;
+const LEAVE_SUBSCRIPTIONS = "To leave them out on purpose, call topic.status() first, which lists them.";
 const knownSubscriptions = new WeakMap<Logger, Set<string>>();
 
 interface Addressed {
@@ -24,10 +25,14 @@ export function noteSubscriptions(log: Logger, topic: string, subscriptions: rea
   for (const subscription of subscriptions) known.add(JSON.stringify([topic, subscription]));
 }
 
-function isKnown(log: Logger, topic: string, elsewhere: Schemas["Elsewhere"]): boolean {
+function namesOnlySubscriptions(elsewhere: Schemas["Elsewhere"]): boolean {
   const { subscriptions, dead_letter_topic, source_topics, withheld } = elsewhere;
-  if (dead_letter_topic || source_topics?.length || withheld || !subscriptions?.length) return false;
-  return subscriptions.every((name) => knownSubscriptions.get(log)?.has(JSON.stringify([topic, name])));
+  return !dead_letter_topic && !source_topics?.length && !withheld && Boolean(subscriptions?.length);
+}
+
+function isKnown(log: Logger, topic: string, elsewhere: Schemas["Elsewhere"]): boolean {
+  if (!namesOnlySubscriptions(elsewhere)) return false;
+  return elsewhere.subscriptions!.every((name) => knownSubscriptions.get(log)?.has(JSON.stringify([topic, name])));
 }
 
 /** A program may know of the other queues and call in a loop, so each hint about them is logged once. */
@@ -43,7 +48,8 @@ export function logHints(
   if (subscription) noteSubscriptions(log, topic, [subscription]);
   if (elsewhere && !isKnown(log, topic, elsewhere)) {
     const subject = elsewhere.moved_ids ? elsewhere.dead_letter_topic : elsewhere.detail; // that detail names each job
-    log.warnOnce(`${operation}(): ${elsewhere.detail}`, `${operation}(): ${subject}`);
+    const advice = namesOnlySubscriptions(elsewhere) ? ` ${LEAVE_SUBSCRIPTIONS}` : "";
+    log.warnOnce(`${operation}(): ${elsewhere.detail}${advice}`, `${operation}(): ${subject}`);
   }
   if (!warning) return;
   // A cancel is about one job, and a program may cancel thousands.

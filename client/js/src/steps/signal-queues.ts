@@ -73,7 +73,7 @@ export class SignalQueues {
       if (!loaded.includes(`${name} #1`) || numberedByProgram.has(name)) continue;
       log.warn(
         `${label} has returned without receiving ${count} of its signals "${name}". They are lost. Receive until the ` +
-          "sender's last signal, or until a timeout.",
+          "sender's last signal, or until a timeout. To discard them, receive with timeoutMs: 0 until that throws.",
       );
     }
   }

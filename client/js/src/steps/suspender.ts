@@ -8,7 +8,8 @@ export const TIME_LIMIT_SHARE = 0.1;
 const TIMEOUT_ADVICE =
   "To start it at once, give the worker { eagerTimeouts: true }. " +
   "For a common deadline, use Promise.race([Promise.all(waits), job.sleep(…)]). " +
-  "The loser of an earlier race may never end: write that race as one waitForAny().";
+  "The loser of an earlier race may never end: write that race as one waitForAny(). " +
+  "If the timeout should start late, await the earlier calls first.";
 const UPGRADE_ADVICE = "eagerTimeouts needs release 0.10.0 on all nodes. Upgrade them, and activate their scripts.";
 
 export class Suspender {
@@ -69,8 +70,8 @@ export class Suspender {
     this.warn(
       "concurrent waits",
       `waits for "${calls[0]!.name}" and "${calls[1]!.name}" concurrently, and wakes only for one at a time. ` +
-        "That is correct if it needs all of them. To continue with the first, upgrade all nodes to 0.9.0, or use " +
-        "waitForAny() or timeoutMs.",
+        "If it needs all of them, await one after the other. To continue with the first, upgrade all nodes to " +
+        "0.9.0, or use waitForAny() or timeoutMs.",
     );
   }
 

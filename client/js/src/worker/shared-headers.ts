@@ -33,7 +33,8 @@ export function warnIfNoneIsShared(call: Message, messages: Message[], log: Logg
       const quoted = names.map((name) => JSON.stringify(name)).join(" or ");
       log.warn(
         `${topic}: the messages of a bulk call do not share the header ${quoted}, so hooks and currentJob() do not ` +
-          "get it. Read `headers` of each message in the function.",
+          "get it. Read `headers` of each message in the function, " +
+          "and let hooks skip `job.headers` for this topic.",
       );
     }
     return current;

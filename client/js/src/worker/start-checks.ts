@@ -36,7 +36,8 @@ export class StartChecks {
     this.warnedQueues.add(queue);
     this.transport.log.warn(
       `${source.topic} has a stored visibility_ms of ${storedMs}, but this worker uses its default of 60 s. ` +
-        `Give it the option { visibilityMs: ${storedMs} }. This is logged once.`,
+        `Give it the option { visibilityMs: ${storedMs} }, or { visibilityMs: 60000 } to keep the default. ` +
+        "This is logged once.",
     );
   }
 

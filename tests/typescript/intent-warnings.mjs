@@ -1,0 +1,82 @@
+// A warning that can hit a correct program names a change that ends it. Each program here runs without that change,
+// and with it. test_node_programs.py runs this with a real node.
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { test } from "node:test";
+
+import { client, durable } from "./helpers.mjs";
+
+const asJson = (value) => JSON.parse(JSON.stringify(value));
+
+/** `program` returns its log. */
+function testAdvice(title, advice, program) {
+  test(`the warning of ${title} names a change that ends it`, async (t) => {
+    assert.match((await program(t, false)).warnings.join(), advice);
+    assert.deepEqual((await program(t, true)).warnings, []);
+  });
+}
+
+async function logOfJob(t, run) {
+  const { job, log, worker } = await durable(t, (running) => run(running, job));
+  await once(worker, "completed");
+  return log;
+}
+
+testAdvice("binary data", /pass JSON\.parse\(JSON\.stringify\(value\)\)/, async (t, isChanged) => {
+  const { sp, log } = client(t);
+  await sp.cache.put(randomUUID(), isChanged ? asJson(Buffer.from("a")) : Buffer.from("a"));
+  return log;
+});
+
+testAdvice("a Date in a result", /use JSON\.parse\(JSON\.stringify\(value\)\)/, (t, isChanged) =>
+  logOfJob(t, () => (isChanged ? asJson(new Date()) : new Date())),
+);
+
+testAdvice("a topic's subscriptions", /call topic\.status\(\) first/, async (t, isChanged) => {
+  const { sp, log } = client(t);
+  const topic = sp.topic(randomUUID());
+  await sp.call("/queue/subscribe", { topic: topic.name, subscription: "audit" });
+  if (isChanged) await topic.status();
+  await topic.purge();
+  return log;
+});
+
+testAdvice("a step after a cancel", /call job\.signal\.throwIfAborted\(\) before/, async (t, isChanged) => {
+  const { job, log } = await durable(t, async ({ signal, progress, step }) => {
+    await Promise.all([once(signal, "abort"), job.cancel().then(() => signal.aborted || progress(1))]);
+    if (isChanged) signal.throwIfAborted();
+    await step("ship", assert.fail);
+  });
+  await assert.rejects(job.result(), { code: "job_cancelled" });
+  return log;
+});
+
+testAdvice("two concurrent receives", /await one call after the other/, (t, isChanged) =>
+  logOfJob(t, async ({ receive, step }, job) => {
+    await step("send", () => Promise.all([job.send("item"), job.send("item")]));
+    if (isChanged) return [await receive("item"), await receive("item")];
+    return Promise.all([receive("item"), receive("item")]);
+  }),
+);
+
+testAdvice("signals that are not received", /receive with timeoutMs: 0 until that throws/, (t, isChanged) =>
+  logOfJob(t, async ({ receive, step }, job) => {
+    await step("send", () => Promise.all([1, 2, 3].map(() => job.send("item"))));
+    await receive("item");
+    if (!isChanged) return;
+    const discard = async () => {
+      for (;;) await receive("item", { timeoutMs: 0 });
+    };
+    await assert.rejects(discard, { code: "signal_timeout" });
+  }),
+);
+
+testAdvice("a deferred timeout", /await the earlier calls first/, (t, isChanged) =>
+  logOfJob(t, async ({ waitFor }) => {
+    const wait = (name) => assert.rejects(waitFor(name, { timeoutMs: 200 }), { code: "signal_timeout" });
+    const first = wait("a");
+    if (isChanged) await first;
+    await Promise.all([first, wait("b")]);
+  }),
+);
