@@ -10,6 +10,7 @@ from simpul_server.cli.host.redis_setup import SERVICE
 from tests.docs.procedures.terminal import FLAVOUR, Terminal, block
 from tests.harness.manual_pages import Page, page
 from tests.harness.redis.redis_servers import ask, watched
+from tests.harness.redis.shipped_redis import ConfiguredServer
 from tests.harness.redis.used_redis import assert_has_application_keys, crash_and_restart, used_redis
 from tests.harness.support import FLAVOURS, RedisServer, cluster, wait_until
 
@@ -25,11 +26,14 @@ def at(server: RedisServer, text: str, port: int = 6379) -> str:
     return text.replace(example, f"-h 127.0.0.1 -p {server.port} ")
 
 
-def follow(terminal: Terminal, server: RedisServer, heading: str) -> None:
+def follow(terminal: Terminal, server: ConfiguredServer, heading: str) -> None:
+    """Runs the commands of a section, and then adds their settings to the server's configuration."""
     manual = page("docs/operate/redis.md")
     definition = block("redis.md", "server() {")
     steps = [step.text for step in Page(manual.path, manual.section(heading)).blocks if step.text != definition]
     terminal.succeed("".join([at(server, definition), *steps]))
+    with server.conf.open("a") as conf:
+        conf.writelines(re.findall(r"CONFIG SET (.+\n)", "".join(steps)))
 
 
 def reset_commands(primary: RedisServer, sentinel: RedisServer) -> str:
@@ -93,6 +97,17 @@ def test_memory_settings_survive_a_restart_and_keep_jobs_in_a_failover(tmp_path:
             assert node.get("/queue/orders").json["ready"] == 20
         assert_has_application_keys([replica])
         assert replica.info("memory")["maxmemory_policy"] == "noeviction"
+
+
+def test_requirepass_in_the_file_still_works_after_changes_of_settings(tmp_path: Path, terminal: Terminal) -> None:
+    with used_redis(tmp_path, FLAVOUR) as (server, _):
+        for heading in ("Change a setting", APPENDONLY, "Set a memory limit", "Turn off eviction"):
+            follow(terminal, server, heading)
+        server.conf.write_text(f"{server.conf.read_text()}requirepass secret\n")
+        server.settings = {**server.settings, "requirepass": "secret"}
+        server.kill()
+        server.start()
+        assert "NOAUTH" in terminal.fail(f"redis-cli -e -p {server.port} PING").output
 
 
 def test_repair_of_a_damaged_file_keeps_the_writes_that_the_replica_has(tmp_path: Path, terminal: Terminal) -> None:

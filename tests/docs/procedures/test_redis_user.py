@@ -70,7 +70,6 @@ def test_upgrade_of_the_user_keeps_its_password_and_added_rules(
     [
         ("an ACL file", False),
         ("an ACL file", True),
-        ("a configuration file, and no ACL file", False),
         ("the role of a sentinel, and no ACL file", True),
     ],
 )

@@ -1,0 +1,134 @@
+"""The manual's change of a password works after Redis has added a line `user default` to its configuration."""
+
+import re
+from pathlib import Path
+
+import pytest
+import redis
+from redis.backoff import NoBackoff
+from redis.retry import Retry
+
+from simpul_server.cli.host.redis_setup import SERVICE
+from tests.docs.procedures.terminal import FLAVOUR, Terminal, block
+from tests.harness.redis.redis_servers import ask, watched
+from tests.harness.redis.shipped_redis import NO_TLS_OR_PASSWORD, QUICK_FAILOVER, ConfiguredServer
+from tests.harness.redis.used_redis import used_redis
+from tests.harness.suite.release_tier import cases
+from tests.harness.support import DEADLINE_S, FLAVOURS, wait_until
+
+pytestmark = [pytest.mark.slow, pytest.mark.needs_server(FLAVOUR)]
+
+NEW = "new-password"
+ADD_NEW = block("redis.md", 'SETUSER default ">$NEW"')
+REMOVE_OLD = block("redis.md", "CONFIG SET requirepass")
+REMOVE_OLD_FROM_SENTINEL = block("redis.md", "SENTINEL FLUSHCONFIG")
+PRINT_USER = block("redis.md", "ACL LIST")
+NO_TLS = {name: None for name in NO_TLS_OR_PASSWORD if name.startswith("tls-")}
+
+
+def run_on(server: ConfiguredServer, terminal: Terminal, commands: str, password: str) -> str:
+    definition = block("redis.md", "server() {").replace("10.0.0.1 -p 6379", f"{server.host} -p {server.port}")
+    login = {"REDISCLI_AUTH": password} if password else {}
+    return terminal.succeed(definition + commands, NEW=NEW, **login).output
+
+
+def edit_configuration(server: ConfiguredServer, terminal: Terminal) -> None:
+    user = run_on(server, terminal, PRINT_USER, NEW)
+    other_lines = re.sub(r"(?m)^(requirepass|masterauth|user default) .*\n", "", server.conf.read_text())
+    server.conf.write_text(f"{other_lines}requirepass {NEW}\nmasterauth {NEW}\n{user}")
+
+
+def accepted_passwords(server: ConfiguredServer, *passwords: str) -> list[str]:
+    """An empty password stands for a client that does not authenticate."""
+    accepted = []
+    options = {"protocol": 2, "socket_timeout": DEADLINE_S, "retry": Retry(NoBackoff(), 0)}
+    for password in passwords:
+        with redis.Redis(server.host, server.port, password=password, **options) as client:
+            try:
+                client.ping()
+            except redis.AuthenticationError:
+                continue
+        accepted.append(password)
+    return accepted
+
+
+def restart(server: ConfiguredServer) -> None:
+    server.kill()
+    server.start()
+
+
+def use_password(server: ConfiguredServer, password: str) -> None:
+    server.settings = {**server.settings, "requirepass": password}
+    pool = server.kept_client().connection_pool
+    pool.disconnect()
+    pool.reset()
+    pool.connection_kwargs["password"] = password
+
+
+@pytest.mark.parametrize("flavour", cases(FLAVOURS, in_ci=[FLAVOUR]))
+@pytest.mark.parametrize("old", ["", "old-password"])
+def test_password_change_repairs_an_edit_of_requirepass_that_redis_ignored(
+    tmp_path: Path, terminal: Terminal, flavour: str, old: str
+) -> None:
+    """From Redis 7, `CONFIG SET requirepass` alone does nothing here, because the setting already has that value."""
+    with used_redis(tmp_path, flavour) as (server, _):
+        ask(server, "CONFIG", "SET", "requirepass", old)
+        use_password(server, old)
+        ask(server, "ACL", "SETUSER", "default", "-flushall")
+        ask(server, "CONFIG", "REWRITE")
+        server.conf.write_text(f"{server.conf.read_text()}requirepass {NEW}\n")
+        restart(server)
+        assert accepted_passwords(server, old) == [old]
+
+        run_on(server, terminal, ADD_NEW, old)
+        run_on(server, terminal, REMOVE_OLD, old)
+        assert accepted_passwords(server, old, NEW) == [NEW]
+        edit_configuration(server, terminal)
+        use_password(server, NEW)
+        restart(server)
+        assert accepted_passwords(server, old, NEW) == [NEW]
+        with pytest.raises(redis.exceptions.NoPermissionError):
+            ask(server, "FLUSHALL")
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("flavour", FLAVOURS)
+def test_password_change_after_a_sentinel_failover_survives_restarts_and_the_next_failover(
+    tmp_path: Path, terminal: Terminal, flavour: str
+) -> None:
+    with watched(tmp_path / "redis", flavour, overrides=QUICK_FAILOVER | NO_TLS) as site:
+        first, second, old = site.primary, site.replica, site.files.setup.password
+
+        def fail_over(primary: ConfiguredServer, replica: ConfiguredServer) -> None:
+            primary.kill()
+            site.set_timeout()
+            wait_until(lambda: replica.info().get("role") == "master", "the failover")
+            primary.start(wait=False)
+            wait_until(lambda: primary.info().get("master_link_status") == "up", "the old primary to follow")
+
+        fail_over(first, second)
+        site.set_timeout(int(DEADLINE_S * 1000))
+        assert "user default" in second.conf.read_text()
+
+        for server in site.servers:
+            run_on(server, terminal, ADD_NEW, old)
+            assert accepted_passwords(server, old, NEW) == [old, NEW]
+            use_password(server, NEW)
+        for server in (first, second):
+            ask(server, "CONFIG", "SET", "masterauth", NEW)
+        for sentinel in site.sentinels:
+            ask(sentinel, "SENTINEL", "SET", SERVICE, "auth-pass", NEW)
+            ask(sentinel, "SENTINEL", "CONFIG", "SET", "sentinel-pass", NEW)
+        for server in (first, second):
+            run_on(server, terminal, REMOVE_OLD, old)
+            edit_configuration(server, terminal)
+        for sentinel in site.sentinels:
+            run_on(sentinel, terminal, REMOVE_OLD_FROM_SENTINEL, NEW)
+
+        for server in (*site.sentinels, first):
+            restart(server)
+        wait_until(lambda: first.info().get("master_link_status") == "up", "the replica to reconnect")
+        wait_until(site.is_settled, "the sentinels to reconnect")
+        fail_over(second, first)
+        for server in site.servers:
+            assert accepted_passwords(server, "", old, NEW) == [NEW]
