@@ -81,7 +81,7 @@ func handle(d delivery) {
 	path, request := "/queue/ack", object{"topic": topic, "receipt": d.Receipt}
 	if err := json.Unmarshal(d.Message.Data, &j); err != nil {
 		path, request["error"] = "/queue/bury", err.Error()
-	} else if result, err := run(ctx, j); err != nil {
+	} else if result, err := runRecovering(ctx, j); err != nil {
 		path, request["error"], request["default_delay_ms"] = "/queue/nack", err.Error(), 1000
 	} else {
 		request["result"] = result
@@ -91,6 +91,16 @@ func handle(d delivery) {
 	if err := call(settling, path, request, &object{}); err != nil {
 		log.Printf("job %q may run again: %v", d.ID, err)
 	}
+}
+
+// runRecovering turns a panic into the job's failure, so that one job cannot end the worker.
+func runRecovering(ctx context.Context, j job) (result any, err error) {
+	defer func() {
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("panic: %v", cause)
+		}
+	}()
+	return run(ctx, j)
 }
 
 // extend keeps the delivery until ctx ends. It stops the job if that is cancelled or the delivery is lost.

@@ -20,12 +20,15 @@ pytestmark = [
 ]
 
 
+def built(source: Path, folder: Path) -> Path:
+    env = {**os.environ, "CGO_ENABLED": "0"}
+    subprocess.run(["go", "build", "-o", "worker", source], cwd=folder, env=env, check=True)
+    return folder / "worker"
+
+
 @pytest.fixture(scope="module")
 def program(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    folder = tmp_path_factory.mktemp("go")
-    env = {**os.environ, "CGO_ENABLED": "0"}
-    subprocess.run(["go", "build", "-o", "worker", ROOT / "docs/guide/worker.go"], cwd=folder, env=env, check=True)
-    return folder / "worker"
+    return built(ROOT / "docs/guide/worker.go", tmp_path_factory.mktemp("go"))
 
 
 @pytest.fixture(scope="module")
@@ -61,6 +64,17 @@ def test_jobs_succeed_fail_and_are_cancelled_while_the_first_node_is_down(progra
 
         worker.terminate()
         assert worker.wait(DEADLINE_S) == 0
+
+
+def test_a_panic_fails_only_its_job(tmp_path: Path, url: str) -> None:
+    source = (ROOT / "docs/guide/worker.go").read_text().replace(" && len(j.Args) == 2:", ":")
+    (tmp_path / "worker.go").write_text(source)
+    with Simpul(url) as sp, running(built(tmp_path / "worker.go", tmp_path), SIMPUL_URL=url) as worker:
+        sums = sp.topic("sums", max_deliveries=2)
+        broken = sp.enqueue(sums, "add", [1], keep=600)
+        wait_until(lambda: worker.poll() is not None or broken.status().state == "dead", "the job to fail")
+        assert "index out of range" in str(broken.status().error)
+        assert sp.enqueue(sums, "add", [1, 2], keep=600).result(DEADLINE_S) == 3
 
 
 def test_an_invalid_key_ends_the_worker(program: Path, url: str) -> None:
