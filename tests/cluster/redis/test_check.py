@@ -35,7 +35,7 @@ def test_check_reports_the_guarantees_at_risk_from_each_eviction_policy_and_a_sh
     ("command", "advice"),
     [
         ("ACL SETUSER app resetpass >other", "does not accept the user and password"),
-        ("ACL SETUSER app -zadd resetchannels", "ACL SETUSER app +zadd &simpul:simpul:*"),
+        ("ACL SETUSER app -zadd resetchannels", "ACL SETUSER app +zadd '&simpul:simpul:*'"),
         ("ACL SETUSER app -@dangerous", "ACL SETUSER app +info"),
         ("ACL SETUSER app -del -unlink -pexpire -pexpireat -set", "+del +set"),
         ("CONFIG SET maxmemory 1", "memory"),

@@ -1,6 +1,7 @@
 """The Redis user of docs/reference/redis-user.md has all the rights that nodes need, and no others."""
 
 import re
+import shlex
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
@@ -111,7 +112,7 @@ def give(servers: list[RedisServer], *rules: str) -> None:
 def suggested_rules(detail: str) -> list[str]:
     """Return the ACL rules that an error asks the operator to grant."""
     suggested = re.search(r"ACL SETUSER simpul (.+?)\. Nothing", detail)
-    return suggested[1].split() if suggested else []
+    return shlex.split(suggested[1]) if suggested else []
 
 
 GROUP = [
