@@ -34,6 +34,30 @@ def test_a_node_stays_and_warns_when_the_address_leads_to_a_replica_that_restart
     assert consume_all(site.node, "t") == ["before", "after"]
 
 
+@pytest.mark.first_cases(1)
+@pytest.mark.parametrize("is_restarted", [True, False])
+def test_the_status_says_to_move_the_address_back_once_the_other_primary_is_a_replica(site, is_restarted):
+    def warning():
+        site.node.post("/queue/publish", {"topic": "traffic", "data": "x"})  # so that the replica is never silent
+        return str(site.warning("address_moved") or "")
+
+    other = site.start_server("other")
+    site.proxy.target_port = other.port
+    wait_until(lambda: "leads to another primary" in warning(), "the first warning")
+    if is_restarted:
+        other.kill()
+        other.start("--replicaof", "127.0.0.1", str(site.primary.port))
+    else:
+        ask(other, "REPLICAOF", "127.0.0.1", site.primary.port)
+    wait_until(lambda: "leads to a replica" in warning(), "the second warning")
+    action = site.warning("address_moved")["action"]
+    assert "Move the address back" in action
+    assert "make" not in action
+    site.proxy.target_port = site.primary.port
+    wait_until(lambda: not warning(), "the end of the warning")
+    assert site.node.log.read_text().count("leads to a replica") == 1
+
+
 def test_a_killed_primary_that_returns_after_the_promotion_is_refused_until_the_address_moves(site):
     ask(site.primary, "SAVE")
     site.publish("before")
