@@ -8,11 +8,12 @@ import pytest
 
 from tests.docs.procedures.terminal import FLAVOUR, NAME, Terminal, block, contents
 
-pytestmark = [pytest.mark.slow, pytest.mark.needs_server(FLAVOUR), pytest.mark.usefixtures("volume")]
+pytestmark = [pytest.mark.slow, pytest.mark.needs_server(FLAVOUR)]
 
 TIME = "2031-05-01T030000.000Z"
 
 
+@pytest.mark.usefixtures("volume")
 @pytest.mark.parametrize(
     ("page", "latest", "remote"),
     [
@@ -62,6 +63,7 @@ def test_only_a_whole_download_replaces_the_local_copy(
     [
         "mkdir backup; touch backup/old-redis.rdb",
         "mkdir -p backup/.git",
+        "mkdir backup; touch backup/.gitkeep backup/photo.jpg",
         "mkdir -p disk/photos; ln -s disk backup",
         "echo a script > backup",
     ],
@@ -77,6 +79,21 @@ def test_download_renames_an_emptied_or_processed_download(terminal: Terminal, b
     assert "now in backup.1" in terminal.succeed(f"{change}; tools/download-backup {backup} env").output
 
 
+@pytest.mark.parametrize("names", [".gitkeep", ".DS_Store ._.DS_Store", "Thumbs.db desktop.ini", ".keep README.md"])
+def test_download_accepts_a_folder_with_only_placeholders(terminal: Terminal, backup: Path, names: str) -> None:
+    terminal.succeed(f"rm backup/*; (cd backup; touch {names}); tools/download-backup {backup} env")
+    assert contents(backup).items() <= contents(terminal.folder / "backup").items()
+    assert set(contents(terminal.folder / "backup.1")) == set(names.split())
+
+
+def test_download_stays_hidden_from_git_if_its_folder_had_a_gitignore(terminal: Terminal, backup: Path) -> None:
+    terminal.succeed("rm backup/*; git init -q; echo '*' > backup/.gitignore")
+    for _ in range(2):
+        terminal.succeed(f"tools/download-backup {backup} env")
+        assert "backup" not in terminal.succeed("git status --short").output
+
+
+@pytest.mark.usefixtures("volume")
 def test_download_works_after_a_failed_export_from_a_voter(terminal: Terminal, backup: Path) -> None:
     shutil.rmtree(terminal.folder / "backup")
     only_status_works = 'kubectl() { [ "$5" = status ] && echo generation; }'
