@@ -17,6 +17,8 @@ from simpul.errors import BodyTooLarge, PayloadTooLarge
 from tests.django.in_process import django_settings
 
 LARGE = os.urandom(900_000)
+UUID = "3f2b8c1e-9a4d-4e7f-b6c5-0d1e2f3a4b5c"
+URL_SAFE = "Drmhze6EPcv0fN081BjnAxQkLw7TzU5sYy-9_HgCaVo"
 STORES = {
     "plain": cache.SessionStore,
     "own_prefix": type("SessionStore", (cache.SessionStore,), {"cache_key_prefix": "s:"}),
@@ -58,9 +60,12 @@ def test_request_with_too_large_a_session_fails_and_the_user_stays_logged_in(eng
         assert respond(session_key).content == b"ada"
 
 
-@pytest.mark.parametrize("method", ["save", "asave", "cycle_key"])
-def test_new_session_that_is_too_large_raises_at_its_first_key(method, monkeypatch):
-    keys = ["a" * 32]
+@pytest.mark.parametrize(
+    ("method", "key"),
+    [("save", "a" * 32), ("asave", "a" * 32), ("cycle_key", "a" * 32), ("save", UUID), ("save", URL_SAFE)],
+)
+def test_new_session_that_is_too_large_raises_at_its_first_key(method, key, monkeypatch):
+    keys = [key]
     monkeypatch.setattr("django.contrib.sessions.backends.base.get_random_string", lambda *_: keys.pop())
     session = cache.SessionStore()
     session["upload"] = LARGE
@@ -82,6 +87,10 @@ def test_conditional_set_of_too_large_a_session_raises_and_keeps_the_old_one(con
     ("engine", "key"),
     [
         ("plain", "page"),
+        ("plain", f"{cache.KEY_PREFIX}{'a' * 32}:preview"),
+        ("plain", f"{cache.KEY_PREFIX}{'a' * 32}_preview"),
+        ("plain", f"{cache.KEY_PREFIX}{UUID}.preview"),
+        ("plain", f"{cache.KEY_PREFIX}{URL_SAFE}:preview"),
         ("plain", cached_db.KEY_PREFIX + "abc"),
         ("own_prefix", "s:stats"),
         ("own_prefix", f"s:{'a' * 32}:report"),
