@@ -86,7 +86,7 @@ def test_nothing_that_a_blocking_function_raises_stops_its_worker(
     errors = [record for record in caplog.records if record.levelno == logging.ERROR]
     assert len(errors) == len(FAILURES)
     assert all(record.exc_info and "is a dead letter after attempt 1" in record.getMessage() for record in errors)
-    assert "unless you redrive it: no such customer" in caplog.text
+    assert "and is not retried: no such customer" in caplog.text
 
 
 def test_nothing_that_an_async_function_raises_stops_its_worker(
