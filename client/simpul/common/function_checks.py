@@ -100,9 +100,21 @@ def finished(function: Callable[..., Any], value: Value) -> Value:
     if inspect.iscoroutine(value):
         value.close()
         raise TypeError(f"{_name(function)} returned a coroutine, which nobody awaits: use AsyncSimpul")
+    warn_if_not_started(function, value)
+    return value
+
+
+def warn_if_not_started(function: Callable[..., Any], value: object) -> None:
+    """Warns if a call has only created the generator of a function with `yield`, as through a decorator."""
     if issubclass(type(value), _LAZY_RESULTS) and _has_yield(innermost(function)):
         warn_once(_name(function), _HAS_YIELD, _name(function))
-    return value
+
+
+def warn_of_generator_callback(argument: str, callback: Callable[..., Any] | None) -> None:
+    """Warns of a callback with `yield`, because nothing iterates its result."""
+    if callback is not None and any(map(_has_yield, _callables(callback))):
+        text = "%s: %s() has a yield, so its body never runs. Pass a function without yield."
+        warn_once((argument, _name(callback)), text, argument, _name(callback))
 
 
 def warn_of_returned_generator(function: Callable[..., Any], value: object) -> None:

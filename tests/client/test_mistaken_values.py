@@ -1,0 +1,132 @@
+"""Values that a call reads otherwise than its caller meant: texts for false, NaN, infinity, and generator functions."""
+
+import functools
+import math
+from collections.abc import AsyncIterator, Callable, Iterator
+from typing import Any
+
+import pytest
+from simpul import AsyncSimpul, RateLimit, Retry, Simpul, Topic
+from simpul.errors import FieldInvalid, FieldMissing
+
+from tests.client.either_client import done
+
+Use = Callable[[Any, str], Any]
+
+
+@pytest.fixture(autouse=True)
+def _nothing_was_logged(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("simpul.common.warn_once._subjects", {})
+
+
+def with_message(sp: Simpul, name: str) -> Topic:
+    topic = sp.topic(name)
+    topic.publish(1)
+    return topic
+
+
+FLAGS: list[tuple[str, Callable[[Any, str, Any], object]]] = [
+    ("shared", lambda sp, name, flag: sp.lock(name, shared=flag)),
+    ("shared", lambda sp, name, flag: sp.locks(name, "other", shared=flag)),
+    ("shared", lambda sp, name, flag: sp.locked(name, shared=flag)),
+    ("evictable", lambda sp, name, flag: sp.put(name, 1, ttl=60, evictable=flag)),
+    ("evictable", lambda sp, name, flag: sp.put_many({name: 1}, ttl=60, evictable=flag)),
+    ("evictable", lambda sp, name, flag: sp.get_or_put(name, lambda: 1, ttl=60, evictable=flag)),
+    ("count_attempt", lambda sp, name, flag: Retry(count_attempt=flag)),
+    ("count_attempt", lambda sp, name, flag: with_message(sp, name).consume()[0].nack(count_attempt=flag)),
+    ("fail_fast", lambda sp, name, flag: Simpul(sp._nodes.urls, fail_fast=flag).close()),
+    ("fail_fast", lambda sp, name, flag: AsyncSimpul(sp._nodes.urls, fail_fast=flag)),
+]
+
+
+@pytest.mark.parametrize(("flag", "use"), FLAGS)
+def test_flag_warns_once_and_only_of_a_text_for_false(sp, name, caplog, flag, use):
+    for meant in (True, False, 2, "true", "1", "read"):
+        use(sp, name(), meant)
+    assert caplog.messages == []
+    for text in ("false", "0"):
+        use(sp, name(), text)
+    (warning,) = caplog.messages
+    assert warning.startswith(f"{flag}='false' counts as True, so ")
+
+
+@pytest.mark.parametrize("text", ["False", "0", " no", "OFF", b"false"])
+def test_lock_with_a_text_for_false_is_still_shared(sp, name, caplog, text):
+    with sp.lock(name(), shared=text) as held:
+        assert held.mode == "shared"
+    assert f"shared={text!r} counts as True" in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("use", "kind", "cause"),
+    [
+        (lambda sp, key: sp.rate_limit(key, limit=math.inf, per=1), FieldMissing, "limit: inf"),
+        (lambda sp, key: sp.rate_limit(key, limit=math.nan, per=1), FieldMissing, "limit: nan"),
+        (lambda sp, key: sp.rate_limits(key, [RateLimit(-math.inf, per=1)]), FieldInvalid, "limits[0].limit: -inf"),
+        (lambda sp, key: sp.rate_limits(key, [RateLimit(5, 1, cost=math.inf)]), FieldInvalid, "limits[0].cost: inf"),
+        (lambda sp, key: sp.semaphore(key, limit=math.inf).acquire(), FieldInvalid, "limit: inf"),
+    ],
+)
+async def test_refusal_of_nan_or_infinity_names_the_value(client, name, caplog, *, use: Use, kind, cause):
+    with pytest.raises(kind) as raised:
+        await done(use(client, name()))
+    assert str(raised.value) == f"{cause} is not a finite number. Pass an integer. Nothing was changed."
+    assert caplog.messages == []
+
+
+def test_refusal_of_another_field_beside_infinity_keeps_its_message(sp, name):
+    with pytest.raises(FieldInvalid, match=r"^per: "):
+        sp.rate_limit(name(), limit=5, per=0, cost=math.inf)
+
+
+@pytest.mark.parametrize(
+    ("use", "result", "cause"),
+    [
+        (lambda sp, key: sp.rate_limit(key, limit=5, per=60, cost=math.inf).remaining, 4, "cost=inf"),
+        (lambda sp, key: sp.increment(key, math.nan), 1, "by=nan"),
+        (lambda sp, key: sp.topic(key).configure(max_deliveries=math.inf), None, "max_deliveries=inf"),
+    ],
+)
+def test_nan_or_infinity_that_becomes_the_default_warns_once(sp, name, caplog, *, use: Use, result, cause):
+    assert [use(sp, name()), use(sp, name())] == [result, result]
+    (warning,) = caplog.messages
+    assert warning.startswith(f"{cause} is not a finite number")
+
+
+def test_infinity_removes_a_limit_of_a_topic_without_a_warning(sp, name, caplog):
+    topic = sp.topic(name())
+    topic.configure(max_length=1, concurrency=1, rate=1)
+    topic.configure(max_length=math.inf, concurrency=math.inf, rate=math.inf)
+    assert topic.status().settings.keys().isdisjoint(["max_length", "concurrency", "rate"])
+    assert caplog.messages == []
+
+
+def test_generator_function_as_on_lost_warns(sp, name, caplog):
+    def stop(_: object) -> Iterator[None]:
+        yield
+
+    sp.lock(name(), on_lost=stop)
+    assert "on_lost: stop() has a yield" in caplog.text
+
+
+def test_generator_function_as_on_skipped_warns(sp, name, caplog):
+    def report(_: object) -> Iterator[None]:
+        yield
+
+    assert with_message(sp, name()).redrive(on_skipped=report) == 0
+    assert "on_skipped: report() has a yield" in caplog.text
+
+
+async def test_async_worker_that_only_returns_the_generator_of_its_decorated_function_warns(asp, name, caplog):
+    async def handle(_: object) -> AsyncIterator[None]:
+        yield
+
+    @functools.wraps(handle)
+    async def traced(message: object) -> object:
+        return handle(message)
+
+    topic = asp.topic(name())
+    topic.worker(traced)
+    await topic.publish(1)
+    await asp.run_workers(burst=True)
+    assert "handle() has a yield" in caplog.text
