@@ -18,7 +18,7 @@ from simpul.api_types import ReleaseRequest, RenewRequest
 from simpul.blocking import Held, Simpul
 from simpul.common.clock import steady_s
 from simpul.common.name_template import fitted
-from simpul.common.seconds import Seconds, to_ms, to_seconds
+from simpul.common.seconds import Seconds, noting_unit, to_ms, to_seconds
 from simpul.common.warn_once import warn_once
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, OperationRefused, ScopeMissing, TokenStale
 from simpul.lock.hold import Hold
@@ -68,7 +68,7 @@ class Lock:
         raise_on_release_error: bool = True,
     ) -> None:
         self.name: Any = name
-        self.timeout = to_seconds(timeout)
+        self.timeout = noting_unit(timeout)
         self.sleep = to_seconds(sleep)
         self.blocking = blocking
         self.blocking_timeout = to_seconds(blocking_timeout)

@@ -6,6 +6,7 @@ import socket
 import ssl
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import suppress
+from datetime import timedelta
 from pathlib import Path
 from threading import Thread
 from typing import Any
@@ -198,6 +199,14 @@ def test_probable_mistakes_are_logged(caplog: pytest.LogCaptureFixture) -> None:
     assert ttl.startswith("ttl=30000 is in seconds, and more than an hour.")
     assert concurrency.startswith("a: concurrency=10 of the topic limits all programs together.")
     assert visibility.startswith("visibility=60000 is in seconds, and more than an hour.")
+
+
+def test_long_time_that_is_given_as_a_timedelta_is_not_logged(caplog: pytest.LogCaptureFixture) -> None:
+    with Simpul("http://127.0.0.1:1", timeout=timedelta(hours=31)) as sp:
+        sp.topic("a").worker(visibility=timedelta(hours=3.1))(print)
+        sp.topic("b").bulk_worker(linger=timedelta(hours=3.2))(print)
+        sp.task(sp.topic("c", visibility=timedelta(hours=3.3)), name="show")(lambda: None)
+    assert caplog.messages == []
 
 
 async def test_blocking_client_in_async_code_points_to_the_async_client(sp: Simpul, name: Name) -> None:

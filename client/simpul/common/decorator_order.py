@@ -69,7 +69,8 @@ def _warn(function: Callable[..., Any], outer: str) -> None:
     name, inner = getattr(function, "__qualname__", type(function).__name__), _registered[function]
     warn_once(
         (getattr(function, "__module__", None), name),
-        "%s(): Simpul calls this function without %s, because @%s registers only what is below it. Put @%s above %s.",
+        "%s(): Simpul calls this function without %s, because @%s registers only what is below it. Put @%s above %s. "
+        "If the wrapper is only for direct calls, assign it to another name.",
         name,
         outer,
         inner,

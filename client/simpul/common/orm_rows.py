@@ -101,8 +101,8 @@ def warn_of_omissions(model: Any) -> None:
         for name in getattr(row, "__sqlmodel_relationships__", ()):
             if vars(row).get(name):
                 _warn_once(
-                    f"{type(row).__name__}.{name} is a relationship, which arrives empty. If you need it, use a model "
-                    "without table=True that has it as a field"
+                    f"{type(row).__name__}.{name} is a relationship, which arrives empty. Use a model without "
+                    "table=True, which has it as a field only if you need it"
                 )
 
 

@@ -42,7 +42,7 @@ class Difference(msgspec.Struct):
         name = getattr(function, "__qualname__", type(function).__qualname__)
         return (
             f"It is stored as JSON by the serializer {name}, and validation does not restore it. To keep the value, "
-            "use a model without that serializer here"
+            "use a model without that serializer here. If the change is intended, make it beforehand, as in a validator"
         )
 
     def of_parts(self) -> Iterator[Difference]:
@@ -212,7 +212,7 @@ def _first_lost_zone(given: Any, arrived: Any, path: str) -> str | None:
         if place not in kept:
             return (
                 f"{place} would arrive without its time zone {moment.tzinfo}, so arithmetic on it would ignore "
-                "daylight saving time. Use UTC, or pass the zone's name too"
+                "daylight saving time. Convert it to UTC, and pass the zone's name too if you need it"
             )
     return None
 

@@ -13,6 +13,7 @@ from simpul.error import SimpulError
 from simpul.queue.message import Source
 
 _KNOWN_MAX = 10_000
+_LEAVE_SUBSCRIPTIONS = " To leave them out on purpose, call topic.status() first, which lists them."
 _log = logging.getLogger("simpul")
 _known_subscriptions: set[tuple[str, str]] = set()
 
@@ -37,10 +38,11 @@ class Hints:
         """A program may know of the other queues and call in a loop, so each hint is logged once."""
         if found and not self._is_known(found):
             subject = found.dead_letter_topic if found.moved_ids else found.detail  # that detail names each job
-            warn_once((self.operation, subject), "%s(): %s", self.operation, found.detail)
+            advice = _LEAVE_SUBSCRIPTIONS if _has_only_subscriptions(found) else ""
+            warn_once((self.operation, subject), "%s(): %s%s", self.operation, found.detail, advice)
 
     def _is_known(self, found: Elsewhere) -> bool:
-        if found.dead_letter_topic or found.source_topics or found.withheld or not found.subscriptions:
+        if not _has_only_subscriptions(found):
             return False
         return all((self._topic, subscription) in _known_subscriptions for subscription in found.subscriptions)
 
@@ -52,6 +54,10 @@ class Hints:
         """For a call about one job, which a program may make for thousands."""
         if text:
             warn_once((self.operation, text), "%s(): %s", self.operation, text)
+
+
+def _has_only_subscriptions(found: Elsewhere) -> bool:
+    return bool(found.subscriptions) and not (found.dead_letter_topic or found.source_topics or found.withheld)
 
 
 def log_publish_warning(topic: str, warning: str | None) -> None:

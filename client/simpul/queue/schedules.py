@@ -138,7 +138,11 @@ def declare(topic: str, schedule: ScheduleRequest) -> Flow[list[datetime]]:
             raise
         yield from _end(topic, schedule)
         end = _in_utc(schedule.ends_at_ms or 0)
-        _log.warning("The schedule %s of %s publishes nothing more before its end, %s.", schedule.name, topic, end)
+        text = (
+            "The schedule %s of %s publishes nothing more before its end, %s. Correct ends_at, or remove this call if "
+            "the schedule has ended as planned."
+        )
+        _log.warning(text, schedule.name, topic, end)
         return []
     scheduled = msgspec.json.decode(reply.body, type=Scheduled)
     if scheduled.warning:

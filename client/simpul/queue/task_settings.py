@@ -43,7 +43,7 @@ class TaskSettings:
                 warn_once(
                     subject,
                     "The tasks of %r share its settings, so all get %s, although %r declares %s and %r declares %s. "
-                    "Give one of them a second topic, with another name.",
+                    "Give one of them a second topic, with another name, or declare the same value for both.",
                     topic.name,
                     _as_argument(setting, in_force),
                     first_task,

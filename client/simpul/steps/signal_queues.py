@@ -20,7 +20,7 @@ _NUMBERED = re.compile(r"(.+) #\d+")
 _NAME_OF_RECEIVE = re.compile(r"(.+) \(receive \d+\)")
 _OTHER_FORM = (
     "has timed out waiting for %r, although Job.%s() has sent a signal of that name, which only job.%s() gets. "
-    "To reach this wait, use Job.%s()."
+    "To reach this wait, use Job.%s(). If the two are unrelated, give them different names."
 )
 _log = logging.getLogger("simpul")
 
@@ -97,7 +97,7 @@ class SignalQueues:
             if unread := sum(map(self._is_unread, numbered)):
                 _log.warning(
                     "%s has returned without receiving %d of its signals %r. They are lost. Receive until the sender's "
-                    "last signal, or until a timeout.",
+                    "last signal, or until a timeout. To discard them, receive with timeout=0 until that raises.",
                     attempt,
                     unread,
                     name,

@@ -68,7 +68,10 @@ def _declare_all(worker: RegisteredWorker, tasks: list[TaskFunction]) -> Flow[di
             _log.error("The schedule %r of %r is not declared: %s", task.name, topic, error, exc_info=is_from_hook)
         else:
             if mismatch := mismatches.pop(task.name, None):
-                text = "The schedule %r of %r has other times now, for all programs: %s (was %s)."
+                text = (
+                    "The schedule %r of %r has other times now, for all programs: %s (was %s). If this worker's code "
+                    "is outdated, restart a worker that declares the right times."
+                )
                 _log.warning(text, task.name, topic, mismatch.declared, mismatch.stored)
     return mismatches
 
@@ -86,7 +89,8 @@ def _watch(worker: RegisteredWorker, tasks: list[TaskFunction], reported: dict[s
         for name, mismatch in mismatches.items() - reported.items():
             _log.warning(
                 "The schedule %r of %r publishes at other times: %s, but this worker declares %s. Another program has "
-                "changed it, such as a worker of another release. Restart a worker that declares the right times.",
+                "changed it, such as a worker of another release. Restart a worker that declares the right times. To "
+                "keep the change, declare the new times here.",
                 name,
                 topic,
                 mismatch.stored,
@@ -175,5 +179,5 @@ def _problem_of(schedule: api_types.Schedule, table: TaskTable) -> str | None:
     if task is None and table.fallback is None:
         return f"this worker has no task {name!r}"
     if is_declared_by_task(schedule) and not (task and task.schedule):
-        return f"the task {name!r} no longer declares it"
+        return f"the task {name!r} no longer declares it. To keep it, declare it with topic.schedule()"
     return None

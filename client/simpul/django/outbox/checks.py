@@ -25,7 +25,10 @@ def _problems(outboxes: list[Outbox]) -> Iterator[Any]:
     if not outboxes:
         yield checks.Warning(
             "No backend in TASKS uses the outbox, so tasks do not commit with the database.",
-            hint='Set "outbox": True in the OPTIONS of a SimpulBackend.',
+            hint=(
+                'Set "outbox": True in the OPTIONS of a SimpulBackend. If you need no outbox, remove '
+                '"simpul.django.outbox" from INSTALLED_APPS.'
+            ),
             id="simpul.W101",
         )
     elif not apps.is_installed("simpul.django"):

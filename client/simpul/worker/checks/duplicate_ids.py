@@ -36,7 +36,8 @@ def warn_of_own_id(topic: str | None, duplicate_id: str) -> None:
     if run is not None and (run.attempt.message.topic, run.attempt.message.id) == (topic, duplicate_id):
         _log.warning(
             "Job %r of %s enqueued its own id, which is still in use, so no successor was stored. Give each successor "
-            "a new id, for example with the number of its round.",
+            "a new id, for example with the number of its round. If you want no successor, skip the call when the id "
+            "is current_job().id.",
             duplicate_id,
             topic,
         )
