@@ -1,5 +1,6 @@
 """Values that a call reads otherwise than its caller meant: texts for false, NaN, infinity, and generator functions."""
 
+import asyncio
 import functools
 import math
 from collections.abc import AsyncIterator, Callable, Iterator
@@ -32,6 +33,8 @@ FLAGS: list[tuple[str, Callable[[Any, str, Any], object]]] = [
     ("evictable", lambda sp, name, flag: sp.put(name, 1, ttl=60, evictable=flag)),
     ("evictable", lambda sp, name, flag: sp.put_many({name: 1}, ttl=60, evictable=flag)),
     ("evictable", lambda sp, name, flag: sp.get_or_put(name, lambda: 1, ttl=60, evictable=flag)),
+    ("strong", lambda sp, name, flag: sp.get(name, strong=flag)),
+    ("strong", lambda sp, name, flag: sp.get_many([name, "other"], strong=flag)),
     ("count_attempt", lambda sp, name, flag: Retry(count_attempt=flag)),
     ("count_attempt", lambda sp, name, flag: with_message(sp, name).consume()[0].nack(count_attempt=flag)),
     ("fail_fast", lambda sp, name, flag: Simpul(sp._nodes.urls, fail_fast=flag).close()),
@@ -48,6 +51,11 @@ def test_flag_warns_once_and_only_of_a_text_for_false(sp, name, caplog, flag, us
         use(sp, name(), text)
     (warning,) = caplog.messages
     assert warning.startswith(f"{flag}='false' counts as True, so ")
+
+
+async def test_combined_reads_warn_of_a_text_for_false(asp, name, caplog):
+    await asyncio.gather(*(asp.get(name(), strong="false") for _ in range(5)))
+    assert caplog.text.count("strong='false' counts as True") == 1
 
 
 @pytest.mark.parametrize("text", ["False", "0", " no", "OFF", b"false"])
