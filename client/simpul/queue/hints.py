@@ -44,7 +44,7 @@ class Hints:
     def _is_known(self, found: Elsewhere) -> bool:
         if not _has_only_subscriptions(found):
             return False
-        return all((self._topic, subscription) in _known_subscriptions for subscription in found.subscriptions)
+        return all((self._topic, subscription) in _known_subscriptions for subscription in found.subscriptions or ())
 
     def warning(self, text: str | None) -> None:
         if text:
