@@ -44,6 +44,9 @@ class Store(Protocol):
     def read(self, topic: str, ids: Collection[str], before: float | None) -> Sequence[Row]:
         """The rows with these ids, oldest first."""
 
+    def containing(self, topic: str, texts: Collection[str], before: float | None) -> Sequence[str]:
+        """The ids of the rows whose jobs contain one of these texts, oldest first. It may ignore case."""
+
     def postpone(self, topic: str, check_at: Mapping[Row, float]) -> None:
         """Sets the time of the next check for each row."""
 

@@ -1,11 +1,15 @@
-"""Fixtures for an empty database of each kind."""
+"""Fixtures for an empty database of each kind, the outbox of each ORM, and a task."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 import sqlalchemy
+from simpul import Reject, Simpul
+from simpul.outbox import relay
 
+from tests.client.outbox.orms import DEFAULTS, AsyncSqlAlchemy, Django, Orm, Setup, SqlAlchemy, opened
 from tests.harness.databases.mysql import mysql_server
 from tests.harness.databases.postgres import pgbouncer, postgres_server
 
@@ -49,3 +53,37 @@ def database(request: pytest.FixtureRequest, tmp_path: Path) -> sqlalchemy.URL:
             "DROP SCHEMA IF EXISTS public, tenant CASCADE; CREATE SCHEMA public; ALTER DATABASE postgres RESET ALL"
         )
     return server.url.set(port=request.getfixturevalue("pooler")) if request.param == "pgbouncer" else server.url
+
+
+@pytest.fixture(params=[Django, SqlAlchemy, AsyncSqlAlchemy])
+def kind(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Callable[..., Orm]:
+    monkeypatch.setattr(relay, "SWEEP_INTERVAL_S", 0.02)
+    return request.param
+
+
+@pytest.fixture
+def setup() -> Setup:
+    return DEFAULTS
+
+
+@pytest.fixture
+def orm(kind: Callable[..., Orm], sp: Simpul, database: sqlalchemy.URL, setup: Setup) -> Iterator[Orm]:
+    with opened(kind, sp, database, setup) as orm:
+        yield orm
+
+
+@pytest.fixture
+def ran() -> list[Any]:
+    return []
+
+
+@pytest.fixture
+def note(sp: Simpul, name: Callable[[], str], ran: list[Any]) -> Any:
+    @sp.task(name())
+    def note(value: Any) -> Any:
+        if value == "fail":
+            raise Reject("it fails")
+        ran.append(value)
+        return value
+
+    return note

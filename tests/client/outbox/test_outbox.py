@@ -21,13 +21,13 @@ from unittest import mock
 import pymysql
 import pytest
 import sqlalchemy
-from simpul import MessageUnknown, Reject, Simpul, SimpulError, current_job
+from simpul import MessageUnknown, Simpul, SimpulError, current_job
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.outbox import relay
 from simpul.outbox.rows import Row
 from simpul.tasks import jobs
 
-from tests.client.outbox.orms import DEFAULTS, AsyncSqlAlchemy, Django, Orm, Setup, SqlAlchemy, opened
+from tests.client.outbox.orms import DEFAULTS, Django, Orm, Setup, SqlAlchemy, opened
 from tests.client.outbox.setups import SERIALIZABLE, also_through_pgbouncer, in_every_setup
 from tests.harness.support import DEADLINE_S, cluster, eventually, free_port, redis_server, wait_until
 
@@ -38,40 +38,6 @@ _SERIALIZABLE_SESSION = "SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE"
 once = pytest.mark.parametrize(("kind", "database"), [(SqlAlchemy, "sqlite")], indirect=True)
 """For what depends on neither the store nor the database."""
 Kind = Callable[..., Orm]
-
-
-@pytest.fixture(params=[Django, SqlAlchemy, AsyncSqlAlchemy])
-def kind(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Kind:
-    monkeypatch.setattr(relay, "SWEEP_INTERVAL_S", 0.02)
-    return request.param
-
-
-@pytest.fixture
-def setup() -> Setup:
-    return DEFAULTS
-
-
-@pytest.fixture
-def orm(kind: Kind, sp: Simpul, database: sqlalchemy.URL, setup: Setup) -> Iterator[Orm]:
-    with opened(kind, sp, database, setup) as orm:
-        yield orm
-
-
-@pytest.fixture
-def ran() -> list[Any]:
-    return []
-
-
-@pytest.fixture
-def note(sp: Simpul, name: Callable[[], str], ran: list[Any]) -> Any:
-    @sp.task(name())
-    def note(value: Any) -> Any:
-        if value == "fail":
-            raise Reject("it fails")
-        ran.append(value)
-        return value
-
-    return note
 
 
 @contextmanager
