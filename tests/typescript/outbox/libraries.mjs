@@ -1,4 +1,5 @@
 // How each library opens a pool of `max` connections, and runs a transaction. `run` takes SQL without parameters.
+// `settings` are further options of the library.
 import pg from "pg";
 
 function withPg(url, max) {
@@ -31,10 +32,10 @@ function withDrizzle(pool, { close }) {
   return { pool, transaction: (work) => pool.transaction(work), run: (on, sql) => on.execute(sql), close };
 }
 
-async function withSequelize(url, max) {
+async function withSequelize(url, max, settings) {
   const { Sequelize } = await import("sequelize");
-  const pool = new Sequelize(url, { pool: { max }, logging: false });
-  const run = (on, sql, bind) => pool.query(sql, { bind, transaction: on === pool ? undefined : on });
+  const pool = new Sequelize(url, { pool: { max }, logging: false, ...settings });
+  const run = (on, sql, bind) => pool.query(sql, { bind, type: "RAW", transaction: on === pool ? undefined : on });
   return { pool, transaction: (work) => pool.transaction(work), run, close: () => pool.close() };
 }
 
@@ -87,15 +88,15 @@ export const LIBRARIES = {
     const run = (on, sql) => (on === pool ? pool.query(sql) : on.execute(plan(sql)));
     return { pool, transaction: (work) => db.transaction(work), run, close };
   },
-  async Knex(url, max) {
+  async Knex(url, max, settings) {
     const { default: knex } = await import("knex");
-    const pool = knex({ client: "pg", connection: url, pool: { min: 0, max } });
+    const pool = knex({ client: "pg", connection: url, pool: { min: 0, max }, ...settings });
     const close = () => pool.destroy();
     return { pool, transaction: (work) => pool.transaction(work), run: (on, sql) => on.raw(sql), close };
   },
-  async TypeORM(url, max) {
+  async TypeORM(url, max, settings) {
     const { DataSource } = await import("typeorm");
-    const pool = await new DataSource({ type: "postgres", url, poolSize: max }).initialize();
+    const pool = await new DataSource({ type: "postgres", url, poolSize: max, ...settings }).initialize();
     const close = () => pool.destroy();
     return { pool, transaction: (work) => pool.transaction(work), run: (on, sql) => on.query(sql), close };
   },

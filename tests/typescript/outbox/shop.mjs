@@ -47,11 +47,12 @@ export function withoutSweeps(t) {
 let topics = 0;
 
 /** `prepare` is SQL that runs before the application connects. Further options are those of the outbox. */
-export async function shop(t, { library = "pg", url = process.env.DATABASE_URL, max = 1, prepare, ...options } = {}) {
+export async function shop(t, setup = {}) {
+  const { library = "pg", url = process.env.DATABASE_URL, max = 1, settings, prepare, ...options } = setup;
   await sql("DROP SCHEMA IF EXISTS public, tenant CASCADE; CREATE SCHEMA public; ALTER DATABASE postgres RESET ALL");
   if (prepare) await sql(prepare);
   const { sp, log } = client(t);
-  const db = await LIBRARIES[library](url, max);
+  const db = await LIBRARIES[library](url, max, settings);
   t.after(db.close);
   const outbox = sp.outbox(db.pool, options);
   if (library === "Kysely") assert.match(log.warnings.shift(), /cannot reach the pool inside Kysely/);

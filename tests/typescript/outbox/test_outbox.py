@@ -53,6 +53,12 @@ def test_outbox_works_with_orm(orm: str, orm_folder: Path, pooled_env: dict[str,
 
 @pytest.mark.release
 @pytest.mark.timeout(900)
+def test_outbox_works_with_settings_of_the_orms(orm_folder: Path, env: dict[str, str]) -> None:
+    run_suite("orm-settings.mjs", folder=orm_folder, env=env)
+
+
+@pytest.mark.release
+@pytest.mark.timeout(900)
 def test_types_of_the_orms_fit(orm_folder: Path) -> None:
     compile_strictly(orm_folder, "types.ts")
 
