@@ -221,6 +221,7 @@ def test_rows_that_no_relay_reads_are_warned_of_once(
             outbox.enqueue(session, TaskCall("resize"), topic=name())
     other.dispose()
     assert caplog.text.count("but its relay reads") == (difference is not None)
+    assert ("give Outbox() the engine of the transaction" in caplog.text) == (difference is not None)
 
 
 async def test_adrain_runs_the_jobs_of_a_test_that_rolls_back_and_never_uses_the_real_engine(

@@ -401,6 +401,7 @@ describe("rows of other topics", () => {
     await untilCalledAgain(spyOnStore(t, "oldestUnpublished"), 3);
     const topics = log.warnings.map((line) => /^Jobs of (\w+) have stayed unpublished.*sp\.outbox/.exec(line)[1]);
     assert.deepEqual(topics.sort(), ["mails", "texts"]);
+    assert.match(log.warnings[0], /call job\.status\(\) after each commit/); // as for the topic "published"
     for (const job of stranded) assert.equal(await found(job), undefined);
   });
 

@@ -34,7 +34,8 @@ export class StrandedRowCheck {
       this.log.warn(
         `Jobs of ${topic} have stayed unpublished in the outbox for ${WARN_AFTER_MS / 1000} s. ` +
           "Check that the topic accepts jobs and has a worker, and call sp.outbox() on that worker's client: " +
-          "a relay serves only the topics of its own client's workers. This is logged once.",
+          "a relay serves only the topics of its own client's workers. If that worker runs only at times, " +
+          "call job.status() after each commit, which publishes the job. This is logged once.",
       );
     }
   }
