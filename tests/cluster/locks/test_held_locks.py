@@ -50,6 +50,33 @@ def test_the_longest_blocked_lock_is_reported_however_many_locks_have_waiters(cl
 
 @pytest.mark.slow
 @on_virtual_time
+def test_lock_that_the_metric_named_stays_listed_between_short_waits(cluster: TimedCluster) -> None:
+    leader, follower, other = cluster.leader_and_followers()
+    timeouts_s = {"hung": 5, "passed on": 5, "elected": 300}
+    holds = {name: follower.ok("/lock/acquire", resource=name, owner="alice", ttl_ms=900_000) for name in timeouts_s}
+    cluster.pass_time(65)
+    for name, timeout_s in timeouts_s.items():
+        other.begin_post("/lock/acquire", {"resource": name, "owner": f"bob of {name}", "timeout": timeout_s})
+    cluster.pass_time(1)
+    assert leader.get("/metrics").body.count(b"simpul_lock_blocked_seconds{") == 3
+    cluster.pass_time(10)
+    assert [wait["waits_for"] for wait in follower.get("/locks/waits").json["waits"]] == ["elected"]
+
+    def blocked_locks() -> dict[str, str]:
+        listed = follower.get("/locks/waits").json["blocked_locks"]
+        return {lock["resource"]: lock["hold"]["owner"] for lock in listed}
+
+    assert blocked_locks() == {"hung": "alice", "passed on": "alice"}
+    follower.ok("/lock/release", resource="passed on", owner="alice", token=holds["passed on"]["token"])
+    follower.ok("/lock/acquire", resource="passed on", owner="alice", ttl_ms=900_000)
+    cluster.pass_time(280)
+    assert blocked_locks() == {"hung": "alice"}
+    cluster.pass_time(15)
+    assert blocked_locks() == {}, "the alert has ended too"
+
+
+@pytest.mark.slow
+@on_virtual_time
 def test_a_lock_whose_holder_redis_lost_is_not_reported_as_free(cluster: TimedCluster) -> None:
     node, silent, _ = cluster.leader_and_followers()
     silent.post("/lock/acquire", {"resource": "r", "owner": "alice", "ttl_ms": 10_000})

@@ -1,15 +1,18 @@
-"""Prometheus metric of locks that one holder has for long while others wait. Shown by the leader, which knows all
-waits."""
+"""Locks that one holder has for long while others wait, for Prometheus and the console. Shown by the leader, which
+knows all waits."""
 
 import heapq
 from collections.abc import Iterator, Mapping
+from typing import NamedTuple
 
 from prometheus_client.core import Metric
 
 from simpul_server.decisions.recovery.grant_times import GrantTimes
+from simpul_server.errors import SimpulError
 from simpul_server.lock.deadlock.detector import DeadlockDetector
-from simpul_server.lock.deadlock.graph import WaitQueue, oldest_blocker
-from simpul_server.lock.deadlock.wait_graph_reader import Head, WaitGraphReader
+from simpul_server.lock.deadlock.graph import Hold, WaitQueue, oldest_blocker
+from simpul_server.lock.deadlock.wait_graph_reader import HOLDERS_ONLY, Head, WaitGraphReader
+from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.prometheus_helpers import gauge
 from simpul_server.runtime.recent_result import RecentResult
 from simpul_server.runtime.time_slices import TimeSlice
@@ -19,6 +22,16 @@ READ_MAX = 100
 SHOWN_FROM_S = 60.0
 SHOWN_MAX = 10
 """Each lock makes a series of its own, so only those are shown that were held longest."""
+REMEMBERED_S = 300.0
+"""The alert SimpulLockBlocked names a lock for this long after the metric has last shown it."""
+REMEMBERED_MAX = 2 * SHOWN_MAX
+
+
+class _Sighting(NamedTuple):
+    """The hold that blocked a lock when the metric last showed it."""
+
+    token: int
+    at_s: float
 
 
 def _is_blocked_by_oldest_hold(queue: WaitQueue) -> bool:
@@ -36,6 +49,8 @@ class BlockedLocks:
         self._graph_reader = graph_reader
         self._grant_times = grant_times
         self._held_s = RecentResult("reading blocked locks", self._read)
+        self._sightings: dict[str, _Sighting] = {}
+        """By lock, the latest last."""
 
     async def refresh(self) -> None:
         """Read who blocks the known waits, before the metrics are rendered."""
@@ -48,12 +63,51 @@ class BlockedLocks:
         resources = await self._held_longest(reported.oldest_tokens)
         heads = dict.fromkeys(resources, Head(1, _is_blocked_by_oldest_hold))
         queues = await self._graph_reader.read(resources, heads=heads)
+        blockers: dict[str, Hold] = {}
         for resource, queue in zip(resources, queues.values(), strict=True):
             reported.saw(resource, queue)
             blocker = oldest_blocker(queue)
             if blocker is not None and (age_s := self._age_s(resource, blocker.token)) >= SHOWN_FROM_S:
                 held_s[resource] = age_s
-        return {lock: held_s[lock] for lock in heapq.nlargest(SHOWN_MAX, held_s, key=held_s.__getitem__)}
+                if self._has_waits_besides_standbys(queue):
+                    blockers[resource] = blocker
+        shown = heapq.nlargest(SHOWN_MAX, held_s, key=held_s.__getitem__)
+        for resource in shown:
+            if resource in blockers:
+                self._remember(resource, blockers[resource])
+        return {resource: held_s[resource] for resource in shown}
+
+    def _has_waits_besides_standbys(self, queue: WaitQueue) -> bool:
+        reports = (self._detector.reported.find(wait.waiter) for wait in queue.waits)
+        return any(report is not None and not report.is_standby for report in reports)
+
+    def _remember(self, resource: str, blocker: Hold) -> None:
+        self._sightings.pop(resource, None)
+        self._sightings[resource] = _Sighting(blocker.token, steady_s())
+        if len(self._sightings) > REMEMBERED_MAX:
+            del self._sightings[next(iter(self._sightings))]
+
+    async def still_held(self, visible: tuple[bytes, ...]) -> dict[str, Hold]:
+        """The locks that the metric has recently shown, each with its blocking hold, unless that has ended.
+
+        Callers with a short timeout come and go, so at most moments nobody may be waiting for such a lock. `visible`
+        has the prefixes of the names to return. A lock is left out while its Redis fails, so that the waits for the
+        locks of other servers can still be listed.
+        """
+        tokens = {
+            resource: sighting.token
+            for resource, sighting in self._sightings.items()
+            if steady_s() - sighting.at_s < REMEMBERED_S and resource.encode().startswith(visible)
+        }
+        errors: list[SimpulError] = []
+        queues = await self._graph_reader.read(tokens, errors, heads=dict.fromkeys(tokens, HOLDERS_ONLY))
+        held = {}
+        for resource, token in tokens.items():
+            queue = queues.get(self._graph_reader.keys_of(resource).lock)
+            for hold in queue.holds if queue else ():
+                if hold.token == token:
+                    held[resource] = hold
+        return held
 
     async def _held_longest(self, oldest_tokens: Mapping[str, int]) -> list[str]:
         """The locks to read. A hold may be younger than the one that was seen, but never older."""

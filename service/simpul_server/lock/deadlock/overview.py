@@ -11,8 +11,9 @@ from simpul_server.decisions.replicated.commands import Outcome, refused
 from simpul_server.error_registry import NotCommitted
 from simpul_server.errors import SimpulError
 from simpul_server.limits import LOCK_WAITERS_SHOWN_MAX
+from simpul_server.lock.deadlock.blocked_locks import BlockedLocks
 from simpul_server.lock.deadlock.detector import DeadlockDetector
-from simpul_server.lock.deadlock.graph import Wait, WaitQueue, blocks_wait
+from simpul_server.lock.deadlock.graph import Hold, Wait, WaitQueue, blocks_wait
 from simpul_server.lock.deadlock.wait_graph_reader import Head, WaitGraphReader
 from simpul_server.lock.forgotten_holders import forgotten_for_ms
 from simpul_server.raft.messages import NodeId
@@ -64,6 +65,15 @@ class LockWait(msgspec.Struct, frozen=True):
     does."""
 
 
+class BlockedLock(msgspec.Struct, frozen=True):
+    """A lock that one holder has had for long while others waited."""
+
+    resource: str
+    """Name of the lock."""
+    hold: BlockingHold
+    """The oldest hold that blocked them."""
+
+
 class LockWaits(msgspec.Struct, frozen=True):
     """Waits for locks on all nodes, and what blocks them."""
 
@@ -82,6 +92,9 @@ class LockWaits(msgspec.Struct, frozen=True):
     forgotten_ms: int = 0
     """For how many milliseconds locks may still have holders that Redis forgot in a loss of data; 0 if there are
     none."""
+    blocked_locks: list[BlockedLock] = []
+    """Up to 20 locks that the metric `simpul_lock_blocked_seconds` has shown within five minutes, and whose hold still
+    lasts, even if nobody waits now. Locks with only standbys are left out."""
 
 
 _encoder = msgspec.msgpack.Encoder()
@@ -97,14 +110,17 @@ class Overview:
         runner: Runner,
         detector: DeadlockDetector,
         graph_reader: WaitGraphReader,
+        *,
         primaries: Primaries,
         grant_times: GrantTimes,
+        blocked_locks: BlockedLocks,
     ) -> None:
         self._runner = runner
         self._detector = detector
         self._graph_reader = graph_reader
         self._primaries = primaries
         self._grant_times = grant_times
+        self._blocked_locks = blocked_locks
 
     async def answer(self, _: NodeId, visible: bytes) -> bytes:
         """The encoded overview. `visible` has the prefixes of the lock names to show."""
@@ -128,6 +144,7 @@ class Overview:
                 shown.append(self._shown(name, queue, at, graph_reader.now_ms, report.is_standby))
                 if turn.is_over:  # a lock may have ten thousand holders
                     await turn.yield_to_loop()
+        still_held = await self._blocked_locks.still_held(visible)
         state = self._runner.soft_state
         return LockWaits(
             leader=state.leader or "",
@@ -139,6 +156,7 @@ class Overview:
             waits=sorted(shown, key=lambda wait: -wait.waits_ms)[:LOCK_WAITERS_SHOWN_MAX],
             more=total > len(first) or len(shown) > LOCK_WAITERS_SHOWN_MAX,
             forgotten_ms=await forgotten_for_ms(self._primaries),
+            blocked_locks=[BlockedLock(name, self._shown_hold(name, hold)) for name, hold in still_held.items()],
         )
 
     def _first_requests(self, visible: tuple[bytes, ...]) -> tuple[list[list[str]], int]:
@@ -158,7 +176,6 @@ class Overview:
 
     def _shown(self, resource: str, queue: WaitQueue, at: int, now_ms: int, is_standby: bool) -> LockWait:
         wait: Wait = queue.waits[at]
-        partition = self._graph_reader.keys_of(resource).partition
         holds = [hold for hold in queue.holds if blocks_wait(wait, hold)]
         return LockWait(
             owner=wait.owner.decode(),
@@ -167,15 +184,14 @@ class Overview:
             waits_ms=max(0, now_ms - wait.joined_us // 1000),
             position=at + 1,
             behind=queue.waits[at - 1].owner.decode() if at else None,
-            held_by=[
-                BlockingHold(
-                    hold.owner.decode(), hold.mode, hold.token, self._grant_times.age_ms(partition, hold.token)
-                )
-                for hold in holds[:_BLOCKERS_SHOWN_MAX]
-            ],
+            held_by=[self._shown_hold(resource, hold) for hold in holds[:_BLOCKERS_SHOWN_MAX]],
             holder_count=len(holds),
             is_standby=is_standby,
         )
+
+    def _shown_hold(self, resource: str, hold: Hold) -> BlockingHold:
+        held_ms = self._grant_times.age_ms(self._graph_reader.keys_of(resource).partition, hold.token)
+        return BlockingHold(hold.owner.decode(), hold.mode, hold.token, held_ms)
 
 
 class OverviewClient:

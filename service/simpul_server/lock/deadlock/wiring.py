@@ -4,6 +4,7 @@ from simpul_server.decisions.node.leader_connection import LeaderConnection
 from simpul_server.decisions.recovery.grant_times import GrantTimes
 from simpul_server.keys import Keys
 from simpul_server.lock.deadlock import wait_reports
+from simpul_server.lock.deadlock.blocked_locks import BlockedLocks
 from simpul_server.lock.deadlock.detector import DeadlockDetector
 from simpul_server.lock.deadlock.overview import PATH, Overview, OverviewClient
 from simpul_server.lock.deadlock.wait_graph_reader import WaitGraphReader
@@ -29,8 +30,16 @@ class Deadlocks:
         grant_times: GrantTimes,
     ) -> None:
         self.detector = DeadlockDetector(runner, scripts, keys)
-        # A reader of its own, because the detector counts what it reads to find deadlocks.
-        self.overview = Overview(runner, self.detector, WaitGraphReader(scripts, keys), primaries, grant_times)
+        # Readers of their own, because the detector counts what it reads to find deadlocks.
+        self.blocked_locks = BlockedLocks(self.detector, WaitGraphReader(scripts, keys), grant_times)
+        self.overview = Overview(
+            runner,
+            self.detector,
+            WaitGraphReader(scripts, keys),
+            primaries=primaries,
+            grant_times=grant_times,
+            blocked_locks=self.blocked_locks,
+        )
         self._leader = LeaderConnection(me, runner, network, self.answers())
         self.wait_reporter = WaitReporter(me, runner, self._leader)
         self.overview_client = OverviewClient(self._leader)

@@ -254,3 +254,23 @@ class TestBlockedLocks:
         for asked in waiting:
             asked.cancel()
         await asyncio.wait(waiting)
+
+    async def test_remembered_lock_is_left_out_for_other_scopes_and_while_its_redis_fails(self, one: LockNode) -> None:
+        detector: Any = Detector()
+        reader = WaitGraphReader(one.scripts, one.redis.keys)
+        blocked = BlockedLocks(detector, reader, one.tokens.grant_times)
+        await take(one, "ours/1", ttl_ms=600_000)
+        one.tokens.learn(one.tokens.all())
+        waiting = asyncio.create_task(one.ask("acquire", resource="ours/1", owner="bob", timeout=200))
+        await asyncio.sleep(SHOWN_FROM_S)
+        (queue,) = (await reader.read(["ours/1"])).values()
+        wait = ReportedWait(queue.waits[0].waiter, b"bob", ("ours/1",))
+        detector.reported.add(WaitReport("n1", "life", 0, 1, (wait,), ()))
+        detector.reported.saw("ours/1", queue)
+        await blocked.refresh()
+        assert list(await blocked.still_held((b"ours/",))) == ["ours/1"]
+        assert await blocked.still_held((b"theirs/",)) == {}
+        one.link.before["lock.blockers"] = loading
+        assert await blocked.still_held((b"ours/",)) == {}
+        waiting.cancel()
+        await asyncio.wait([waiting])
