@@ -1,0 +1,53 @@
+"""The paused topics, for the status. A pause is no early warning, because the manual advises lasting ones."""
+
+import math
+
+import msgspec
+
+from simpul_server.queue.listing.list_topics import TopicListing
+from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.recent_result import RecentResult
+
+CACHED_S = 10.0
+"""Monitors poll the status, and listing the topics takes a call for each partition."""
+WAIT_S = 1.0
+SHOWN_MAX = 20
+_EVERY_NAME = (b"",)
+
+
+class PausedTopic(msgspec.Struct):
+    """A topic or a subscription that is paused."""
+
+    topic: str
+    subscription: str | None
+    """Name of the subscription; null for the topic itself."""
+    paused_in: bool
+    """Whether publishing is paused."""
+    paused_out: bool
+    """Whether deliveries are paused."""
+
+
+class PausedTopics:
+    """Checks on demand, so that an idle cluster stays idle."""
+
+    def __init__(self, listing: TopicListing) -> None:
+        self._listing = listing
+        self._paused = RecentResult("listing paused topics", self._read)
+        self._checked_s = -math.inf
+
+    async def current(self, *, is_store_usable: bool) -> list[PausedTopic] | None:
+        """The first paused topics by name. None if Redis refuses requests, or if the check is slow or has failed."""
+        if not is_store_usable:
+            return None
+        if self._paused.value is None or steady_s() - self._checked_s >= CACHED_S:
+            await self._paused.refresh(WAIT_S)
+            self._checked_s = steady_s()
+        return self._paused.value
+
+    async def _read(self) -> list[PausedTopic]:
+        page = await self._listing.page("paused", "", SHOWN_MAX, "", _EVERY_NAME)
+        return [
+            PausedTopic(listed.topic, listed.subscription, listed.paused_in, listed.paused_out)
+            for listed in page.topics
+            if listed.paused_in or listed.paused_out
+        ]
