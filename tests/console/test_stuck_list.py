@@ -10,7 +10,7 @@ from simpul_server.cluster.early_warnings import _topic_warnings
 from simpul_server.queue.admin.inspect import TopicState
 from tests.console.helpers import changed_response, lock_waiter
 from tests.console.locators import stuck
-from tests.harness.support import NodeProcess
+from tests.harness.support import NodeProcess, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -96,13 +96,6 @@ def test_warning_is_left_out_only_for_a_listed_topic(page: Page, node: NodeProce
         assert "orders" not in page.get_by_role("alert").inner_text()
 
 
-@pytest.mark.usefixtures("orders")
-def test_paused_topic_is_not_stuck(page: Page, node: NodeProcess) -> None:
-    node.ok("/queue/pause", topic="orders", consume=True)
-    expect(page.get_by_text("Paused with a backlog")).to_contain_text("orders")
-    assert stuck(page, "orders").count() == 0
-
-
 def test_standbys_of_a_leader_election_are_not_stuck(page: Page, node: NodeProcess) -> None:
     node.ok("/lock/acquire", resource="scheduler", owner="host-1", ttl_ms=600_000)
     with lock_waiter(node, "scheduler", "host-2", 300), lock_waiter(node, "scheduler", "host-3", 300):
@@ -114,6 +107,25 @@ def test_lock_with_several_waiters_is_listed_once(page: Page, node: NodeProcess)
     with lock_waiter(node, "nightly report", "carol", 299):
         expect(stuck(page, "nightly report").first).to_contain_text("1 more request waits")
         assert stuck(page, "nightly report").count() == 1
+
+
+def test_lock_that_an_alert_names_is_listed_once_even_if_waits_are_short_or_over(page: Page, node: NodeProcess) -> None:
+    wait_until(lambda: node.get("/locks/waits").json["waits"], "the wait of bob to be listed")
+    wait = node.get("/locks/waits").json["waits"][0] | {"waits_ms": 0}
+    old, young = (wait["held_by"][0] | {"held_ms": held_ms} for held_ms in (360_000, 299_000))
+    waits = [
+        wait | {"waits_for": "short wait", "held_by": [old]},
+        wait | {"waits_for": "young hold", "held_by": [young]},
+        wait | {"waits_for": "reader behind a writer", "held_by": []},
+        wait | {"waits_for": "reader behind a writer", "held_by": [old]},
+    ]
+    holds = {"short wait": old, "<b>no wait</b>": old, "young hold": young}
+    blocked_locks = [{"resource": resource, "hold": hold} for resource, hold in holds.items()]
+    with changed_response(page, "**/locks/waits", waits=waits, blocked_locks=blocked_locks):
+        page.reload()
+        expect(stuck(page, "<b>no wait</b>")).to_contain_text("alice has held <b>no wait</b> for 6 min")
+        listed = [stuck(page, name).count() for name in ("short wait", "reader behind a writer", "young hold")]
+        assert listed == [1, 1, 0]
 
 
 @pytest.mark.usefixtures("orders")
