@@ -354,8 +354,9 @@ class Simpul(CacheClient):
 
         `sort="depth"` puts the topics with most messages first, `sort="oldest"` those whose next message is the oldest,
         `sort="ready_age"` those whose next message has been ready longest, `sort="dead"` those with most dead letters,
-        `sort="finished"` those with most kept jobs, and `sort="running"` those with the longest running delivery. If a
-        part of Redis does not respond, this raises a SimpulError rather than return an incomplete list.
+        `sort="finished"` those with most kept jobs, `sort="running"` those with the longest running delivery, and
+        `sort="paused"` the paused ones. If a part of Redis does not respond, this raises a SimpulError rather than
+        return an incomplete list.
         """
         found, cursor = list[ListedTopic](), None
         while len(found) < max:
