@@ -29,8 +29,8 @@ export class ReplayCheck {
     log.warn(
       `${label} has returned, but this run never asked for its stored steps ${names}. A deploy has renamed or removed ` +
         "them, or the function branches on something that is not stored. Check whether work was done twice. " +
-        "To retire a step, keep its call with an empty function until such jobs have ended. " +
-        "Ignore steps that ran inside another step before the upgrade to 0.8.0.",
+        "If you have removed a step on purpose, this ends with the old jobs, or if you keep its call with an empty " +
+        "function. Ignore steps that ran inside another step before the upgrade to 0.8.0.",
     );
   }
 
