@@ -4,9 +4,13 @@ import gc
 import os
 import shutil
 import signal
+import sys
 from collections import Counter
 from collections.abc import Generator, Iterator
 from pathlib import Path
+
+if sys.platform == "win32":  # before the imports, which would fail there
+    sys.exit("Simpul's tests start nodes, which do not run on Windows. Run `make test` in WSL")
 
 import pytest
 import simpul.testing.server

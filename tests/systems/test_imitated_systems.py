@@ -105,3 +105,25 @@ def test_a_command_and_what_it_started_end_when_the_lock_is_lost(sp, system, chi
         client_clock.advance(LEASE_S / 10)
         assert "is lost" in process.stderr.readline()
         assert process.wait(60) != 0
+
+
+@pytest.mark.slow
+@pytest.mark.first_cases(3)
+@pytest.mark.parametrize("line", ["--help", "status", "waits", "keys", "members", "cluster export -", "scripts diff"])
+def test_operator_commands_that_only_talk_to_nodes_work_on_windows(sp: Simpul, line: str) -> None:
+    code, output = run("windows", *line.split())
+    assert code == 0, output
+
+
+@pytest.mark.slow
+def test_lock_on_windows_is_held_after_ctrl_c_until_the_commands_child_has_ended(sp: Simpul) -> None:
+    # A shell's background process ignores Ctrl-C.
+    with started("windows", "lock", "interrupted", "--", "sh", "-c", "(echo ready; exec sleep 600) & wait") as process:
+        process.stdout.readline()
+        os.killpg(process.pid, signal.SIGINT)
+        message = process.stderr.readline()
+        assert "The lock is held until these processes have ended" in message
+        assert run("windows", "lock", "interrupted", "--", "true") == (75, "")
+        os.kill(int(message.split()[-2]), signal.SIGTERM)
+        process.wait(60)
+    sp.lock("interrupted", wait=0).acquire().release()
