@@ -177,6 +177,26 @@ def test_list_and_status_count_finished_jobs(queue, sp: Simpul, name: Name) -> N
     assert "finished    1\n" in queue("status", topic.name).stdout
 
 
+def test_list_reports_pauses_on_stderr_and_in_json_and_keeps_its_lines(queue, sp: Simpul, name: Name) -> None:
+    """A script may pause publishing, and wait until the topic's line says `empty`."""
+    prefix = name()
+    running, draining, stopped = (sp.topic(f"{prefix}-{letter}") for letter in "abc")
+    for topic in (running, draining, stopped):
+        topic.configure(max_length=9)
+    draining.pause(consume=False)
+    stopped.pause()
+    listed = queue("list", prefix)
+    assert listed.stdout.splitlines() == [f"{topic.name}: empty" for topic in (running, draining, stopped)]
+    assert listed.stderr.splitlines() == [
+        f"simpul: {draining.name} is paused (publishing)",
+        f"simpul: {stopped.name} is paused (publishing and deliveries)",
+    ]
+    as_json = queue("list", prefix, "--sort", "paused", "--json")
+    rows = [json.loads(line) for line in as_json.stdout.splitlines()]
+    assert [(row["paused_in"], row["paused_out"]) for row in rows] == [(True, False), (True, True), (False, False)]
+    assert as_json.stderr == ""
+
+
 def test_search_prints_the_state_and_call_of_each_match(queue, sp: Simpul, name: Name) -> None:
     topic, progress = sp.topic(name()), []
     topic.publish_many([{"task": "resize"}] * 450)
