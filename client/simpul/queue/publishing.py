@@ -245,7 +245,18 @@ def in_requests(messages: Iterable[OutgoingMessage]) -> Iterator[list[OutgoingMe
     for message in messages:
         batcher.add(_Collected(message))
     while batch := batcher.next():
-        yield [item.message for item in batch]
+        yield from _split_for_headers([item.message for item in batch])
+
+
+def _split_for_headers(messages: list[OutgoingMessage]) -> Iterator[list[OutgoingMessage]]:
+    """A `Batcher` counts only the data, but baggage may add a kilobyte to each message."""
+    has_headers = any(message.headers for message in messages)
+    if len(messages) == 1 or not has_headers or len(msgspec.json.encode(messages)) <= _BATCH_BYTES_MAX:
+        yield messages
+    else:
+        middle = len(messages) // 2
+        yield from _split_for_headers(messages[:middle])
+        yield from _split_for_headers(messages[middle:])
 
 
 def _send(batcher: Batcher[_Collected], batch: list[_Collected], job: FamilyJob | None) -> Flow[Reply]:
