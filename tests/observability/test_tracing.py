@@ -12,7 +12,7 @@ from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 from opentelemetry.util._once import Once
 from simpul import AsyncMessage, AsyncSimpul, LockHeld, Simpul, SimpulError, VersionMismatch
-from simpul.transport import tracing
+from simpul.queue.publish_span import traced_headers
 
 from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import redis_server, wait_until
@@ -155,9 +155,9 @@ def test_a_provider_may_be_named_in_the_environment_after_the_import(monkeypatch
     """Programs call `load_dotenv` below their imports."""
     monkeypatch.setattr(trace, "_TRACER_PROVIDER", None)
     monkeypatch.setattr(trace, "_TRACER_PROVIDER_SET_ONCE", Once())
-    assert tracing.message_headers("orders", None) is None
+    assert traced_headers("orders", None) is None
     monkeypatch.setenv("OTEL_PYTHON_TRACER_PROVIDER", "sdk_tracer_provider")
-    assert "traceparent" in (tracing.message_headers("orders", None) or {})
+    assert "traceparent" in (traced_headers("orders", None) or {})
 
 
 @pytest.mark.parametrize("kind", ["function", "proxy"])
@@ -179,4 +179,4 @@ def test_provider_from_a_wrapped_get_tracer_provider_enables_tracing(
     wrapper = Proxy() if kind == "proxy" else wraps(original)(lambda: provider)
     monkeypatch.setattr(trace, "_TRACER_PROVIDER", None)
     monkeypatch.setattr(trace, "get_tracer_provider", wrapper)
-    assert "traceparent" in (tracing.message_headers("orders", None) or {})
+    assert "traceparent" in (traced_headers("orders", None) or {})

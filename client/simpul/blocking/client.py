@@ -24,12 +24,12 @@ from simpul.common.seconds import Seconds, to_seconds
 from simpul.lock.options import LockOptions, OnLost
 from simpul.queue import schedules, topic_admin
 from simpul.queue.publish_options import JobOptions, checked, outgoing
+from simpul.queue.publish_span import traced_headers
 from simpul.queue.schedules import Missed
 from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
 from simpul.queue.topic_settings import TopicSettings
 from simpul.tasks.functions import TaskCall, call_by_name, require_bool
 from simpul.tasks.jobs import require_topic_name
-from simpul.transport import tracing
 
 
 @explains_arguments
@@ -289,7 +289,7 @@ class Simpul(CacheClient):
         """`headers` with what the `before_publish` hooks and the current trace add. Store them with a job that is
         enqueued later, outside the caller's context. This sends nothing.
         """
-        return tracing.message_headers(topic, self._hooks.publish_headers(topic, headers)) or {}
+        return traced_headers(topic, self._hooks.publish_headers(topic, headers)) or {}
 
     @overload
     def job(self, topic: str | Topic[Any], id: str, type: type[Result]) -> Job[Result]: ...

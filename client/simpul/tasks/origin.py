@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from simpul.api_types import OutgoingMessage
 from simpul.queue.publish_options import JobOptions, outgoing
+from simpul.queue.publish_span import Role
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.runtime_client import BoundTopic, RuntimeClient
 from simpul.transport.call import Flow
@@ -38,8 +39,8 @@ def origin_of(call: object) -> Origin | None:
     return origin
 
 
-def message_of(call: TaskCall, topic: str, client: RuntimeClient) -> OutgoingMessage:
+def message_of(call: TaskCall, topic: str, client: RuntimeClient, role: Role) -> OutgoingMessage:
     """With the options and publish hooks of its task. A call that no task has made gets the hooks of `client`."""
     if origin := origin_of(call):
-        return outgoing(topic, call, origin.client._hooks, **origin.options)
-    return outgoing(topic, call, client._hooks)
+        return outgoing(topic, call, origin.client._hooks, role, **origin.options)
+    return outgoing(topic, call, client._hooks, role)

@@ -420,7 +420,7 @@ async def test_requests_of_emit_belong_to_the_trace_of_their_job(
     provider, exporter = TracerProvider(), InMemorySpanExporter()
     provider.add_span_processor(SimpleSpanProcessor(exporter))
     monkeypatch.setattr("simpul.transport.tracing.is_on", lambda: True)
-    monkeypatch.setattr("simpul.transport.tracing._tracer", lambda: provider.get_tracer("test"))
+    monkeypatch.setattr("simpul.transport.tracing.tracer", lambda: provider.get_tracer("test"))
 
     @asp.task("async", keep=60)
     async def talk() -> None:
