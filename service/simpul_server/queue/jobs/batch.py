@@ -195,6 +195,7 @@ async def _publish(
         **await outgoing.batch_arguments(messages, ids),
     )
     if not reply.is_ok:
+        queues.pause_refusals.record_if_paused(reply, request.topic)
         raise _refusal(reply, request)
     then_id = ids.pop() if request.then else None
     duplicates = [message_id for message_id, stored in zip(ids, reply.stored, strict=True) if stored == _TAKEN]

@@ -20,6 +20,8 @@ COUNTS = (
     "dropped",
     "paused_in",
     "paused_out",
+    "is_letter_next",
+    "key_blocked_ms",
 )
 USUALLY_ZERO = COUNTS[COUNTS.index("is_full") :]
 

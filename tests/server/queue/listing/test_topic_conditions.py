@@ -1,0 +1,157 @@
+"""The metrics of lost messages, pauses and blocked keys: which topics they show, and how many."""
+
+import asyncio
+from collections.abc import Callable
+from functools import partial
+from typing import Any
+
+import pytest
+
+from simpul_server.queue.listing import lossy_topics
+from simpul_server.queue.listing.own_topics import OwnTopics
+from simpul_server.queue.metrics import TopicMetrics
+from simpul_server.queue.publishing import pause_refusals
+from tests.harness.in_process.direct_node import DirectNode
+
+
+def metrics_of(node: DirectNode, series_max: int) -> TopicMetrics:
+    own = OwnTopics(node.scripts, node.scripts.primaries, lambda: node.keys.partitions)
+    return TopicMetrics(own, node.queues, series_max)
+
+
+async def scrape(metrics: TopicMetrics, name: str) -> dict[str, float]:
+    """The values of simpul_topic_{name}, by their labels."""
+    await metrics._counts.refresh(wait_s=50)  # a scrape would give up on a slow machine
+    samples = (sample for family in metrics.collect() for sample in family.samples)
+    return {
+        " ".join(filter(None, sample.labels.values())): sample.value
+        for sample in samples
+        if sample.name == f"simpul_topic_{name}"
+    }
+
+
+async def drop(node: DirectNode, topic: str, count: int) -> None:
+    """Leave the topic with one message, after it has dropped `count` more."""
+    await node.ask("/queue/settings", topic=topic, max_length=1, overflow="drop_oldest")
+    await node.ask("/queue/purge", topic=topic, state="ready")
+    for _ in range(count + 1):
+        await node.ask("/queue/publish", topic=topic, data=1)
+
+
+@pytest.fixture
+def pass_time(monkeypatch: pytest.MonkeyPatch) -> Callable[[float], None]:
+    elapsed_s = [0.0]
+    for module in (lossy_topics, pause_refusals):
+        monkeypatch.setattr(module, "steady_s", lambda: sum(elapsed_s))
+    return elapsed_s.append
+
+
+async def test_small_topic_that_loses_messages_now_is_shown_before_past_losses(
+    direct_node: DirectNode, pass_time: Callable[[float], None]
+) -> None:
+    metrics = metrics_of(direct_node, 1)
+    await direct_node.ask("/queue/publish", topic="large", messages=[{"data": 1}] * 9)
+    await drop(direct_node, "past", 5)
+    await drop(direct_node, "now", 1)
+    assert await scrape(metrics, "dropped_total") == {"large": 0, "past": 5}
+    await drop(direct_node, "now", 1)
+    assert await scrape(metrics, "dropped_total") == {"large": 0, "now": 2}
+    assert await scrape(metrics, "expired_total") == {"large": 0, "now": 0}
+    assert await scrape(metrics, "attended") == {"now": 0}
+    pass_time(lossy_topics.RECENT_S)
+    assert await scrape(metrics, "attended") == {"past": 0}
+
+
+async def test_lossy_subscription_is_attended_during_a_delivery_and_after_its_ack(direct_node: DirectNode) -> None:
+    metrics, audit = metrics_of(direct_node, 5), {"topic": "events", "subscription": "audit"}
+    await direct_node.ask("/queue/subscribe", **audit)
+    await direct_node.ask("/queue/settings", **audit, max_length=1, overflow="drop_oldest")
+    for _ in range(2):
+        await direct_node.ask("/queue/publish", topic="events", data=1)
+    assert await scrape(metrics, "attended") == {"events audit": 0}
+    delivery = await direct_node.ask("/queue/consume", **audit)
+    assert await scrape(metrics, "attended") == {"events audit": 1}
+    await direct_node.ask("/queue/ack", **audit, receipt=delivery["receipt"])
+    await direct_node.queues.rates.report(10)
+    assert await scrape(metrics, "attended") == {"events audit": 1}
+
+
+async def test_paused_topics_are_shown_beside_larger_ones_up_to_the_limit(direct_node: DirectNode) -> None:
+    metrics = metrics_of(direct_node, 1)
+    for topic, size in (("large", 9), ("both", 2), ("smaller", 1)):
+        await direct_node.ask("/queue/publish", topic=topic, messages=[{"data": 1}] * size)
+    for topic in ("both", "smaller"):
+        await direct_node.ask("/queue/pause", topic=topic, publish=True, consume=True)
+    assert await scrape(metrics, "paused") == {"both publish": 1, "both consume": 1}
+    await direct_node.ask("/queue/pause", topic="both", publish=False)
+    assert await scrape(metrics, "paused") == {"smaller publish": 1, "both consume": 1}
+
+
+@pytest.mark.parametrize(
+    ("path", "body"),
+    [
+        pytest.param("/queue/publish", {"data": 1}, id="message"),
+        pytest.param("/queue/publish", {"messages": [{"data": 1}] * 2}, id="messages"),
+        pytest.param("/queue/publish", {"data": 1, "key": "k", "coalesce": True}, id="coalesced"),
+        pytest.param("/queue/batch", {"messages": [{"data": 1}]}, id="batch"),
+        pytest.param("/queue/run-schedule", {"name": "nightly"}, id="schedule"),
+    ],
+)
+async def test_refusal_by_a_pause_is_shown_for_five_minutes(
+    direct_node: DirectNode, pass_time: Callable[[float], None], path: str, body: dict[str, Any]
+) -> None:
+    metrics = metrics_of(direct_node, 5)
+    await direct_node.ask("/queue/schedule", topic="t", name="nightly", cron="0 3 * * *", data=1)
+    await direct_node.ask("/queue/pause", topic="t", publish=True)
+    assert await scrape(metrics, "refused_by_pause") == {}
+    assert (await direct_node.refusal(path, topic="t", **body)).code == "topic_paused"
+    pass_time(299)
+    assert await scrape(metrics, "refused_by_pause") == {"t": 1}
+    pass_time(1)
+    assert await scrape(metrics, "refused_by_pause") == {}
+
+
+async def test_child_jobs_that_a_pause_holds_back_count_as_a_refusal(direct_node: DirectNode) -> None:
+    metrics = metrics_of(direct_node, 5)
+    await direct_node.ask("/queue/pause", topic="children", publish=True)
+    await direct_node.ask("/queue/publish", topic="parents", data=1)
+    parent = {"topic": "parents", "receipt": (await direct_node.ask("/queue/consume", topic="parents"))["receipt"]}
+    children = {"name": "ship", "children_topic": "children", "count": 1, "messages": [{"data": 1}]}
+    await direct_node.ask("/queue/children", **parent, **children)
+    assert await scrape(metrics, "refused_by_pause") == {"children": 1}
+
+
+@pytest.mark.parametrize("end", ["sleep", "cancel"])
+async def test_failing_job_no_longer_blocks_its_key_once_it_sleeps_or_is_cancelled(
+    direct_node: DirectNode, end: str
+) -> None:
+    metrics, ask = metrics_of(direct_node, 1), partial(direct_node.ask, topic="t")
+    await direct_node.ask("/queue/publish", topic="large", messages=[{"data": 1}] * 9)
+    await ask("/queue/settings", max_deliveries=35)
+    await ask("/queue/publish", messages=[{"id": name, "key": "k", "data": 1} for name in ("holder", "b", "c")])
+    for _ in range(6):
+        await ask("/queue/kick")
+        await ask("/queue/nack", receipt=(await ask("/queue/consume"))["receipt"], error="boom", delay_ms=3_600_000)
+    await asyncio.sleep(0.002)  # so that the age is not 0
+    assert set(await scrape(metrics, "key_blocked_seconds")) == {"t"}
+    if end == "cancel":
+        await ask("/queue/cancel", id="holder")
+    else:
+        await ask("/queue/kick")
+        receipt = (await ask("/queue/consume"))["receipt"]
+        await ask("/queue/suspend", receipt=receipt, name="nap", kind="sleep", duration_ms=3_600_000)
+    assert await scrape(metrics, "key_blocked_seconds") == {}
+
+
+@pytest.mark.parametrize(("series_max", "shown"), [(0, set()), (2, {"a", "c"})])
+async def test_only_the_latest_refusals_by_a_pause_are_shown(
+    direct_node: DirectNode, series_max: int, shown: set[str]
+) -> None:
+    metrics = metrics_of(direct_node, series_max)
+    for topic in ("a", "b", "a", "c"):
+        await direct_node.ask("/queue/pause", topic=topic, publish=True)
+        await direct_node.refusal("/queue/publish", topic=topic, data=1)
+    await direct_node.ask("/queue/settings", topic="full", max_length=1)
+    await direct_node.ask("/queue/publish", topic="full", data=1)
+    assert (await direct_node.refusal("/queue/publish", topic="full", data=1)).code == "topic_full"
+    assert set(await scrape(metrics, "refused_by_pause")) == shown
