@@ -97,6 +97,21 @@ def test_near_cache_hit_ratio_counts_all_reads(tmp_path: Path) -> None:
     assert_result(tmp_path, "Near cache hit ratio", series, {"{}": 0.1})
 
 
+def test_cache_hit_ratio_counts_values_from_every_source(tmp_path: Path) -> None:
+    reads = {"local": 0, "unchanged": 20, "redis": 40, "none": 40}
+    series = {f'simpul_cache_reads_total{{source="{source}"}}': f"0+{count}x10" for source, count in reads.items()}
+    assert_result(tmp_path, "Cache hit ratio", series, {"{}": 0.6})
+
+
+def test_dead_letters_tile_adds_moved_letters_unless_a_worker_retries_them(tmp_path: Path) -> None:
+    series = {'simpul_topic_paused{topic="paused",what="consume"}': "1x10"}
+    for topic, letters, age_s in (("paused", 1, 5), ("forgotten", 10, 301), ("retried", 100, 5)):
+        series[f'simpul_topic_dead_letters{{topic="{topic}"}}'] = "0x10"
+        series[f'simpul_topic_moved_letters{{topic="{topic}"}}'] = f"{letters}x10"
+        series[f'simpul_topic_ready_age_seconds{{topic="{topic}"}}'] = f"{age_s}x10"
+    assert_result(tmp_path, "Dead letters", series, {"{}": 11})
+
+
 @pytest.mark.parametrize(("endpoints", "shown"), [(9, [4, 5, 6, 7, 8]), (3, [1, 2])])
 def test_latency_panel_shows_the_five_busiest_endpoints_and_no_idle_one(
     tmp_path: Path, endpoints: int, shown: list[int]
