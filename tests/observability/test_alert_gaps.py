@@ -51,6 +51,9 @@ SIGNALS = {
     "SimpulLeaseFileUnwritable": Signal('simpul_node_warning{kind="lease_file"}'),
     "SimpulBackupFailed": Signal('simpul_node_warning{kind="backup"}'),
 }
+SLOW_ALERTS = {"SimpulTopicLosesMessages", "SimpulKeyBlocked", "SimpulTopicPaused"}
+"""These need several series, or longer than the scrapes below. test_topic_alerts.py tests them with gaps."""
+RULES = [rule for rule in ALERTS if rule["alert"] not in SLOW_ALERTS]
 
 
 def input_series(signal: Signal, scrapes: str) -> dict[str, str]:
@@ -81,7 +84,7 @@ def case(alert: str, scrapes: str, condition: str) -> dict[str, Any]:
 
 @pytest.mark.first_cases(6)
 @pytest.mark.slow
-@pytest.mark.parametrize("rule", ALERTS, ids=lambda rule: rule["alert"])
+@pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule["alert"])
 def test_alert_bridges_gaps_and_ignores_one_bad_sample_if_it_has_a_for(rule: dict[str, Any], tmp_path: Path) -> None:
     fires_steadily, has_fired = "count_over_time(FIRING[119s]) == 8", "count_over_time(FIRING[1h])"
     after_one_sample = f"absent({has_fired})" if "for" in rule else has_fired

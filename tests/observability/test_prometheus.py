@@ -9,6 +9,7 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor, as_completed
+from contextlib import closing
 from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -70,7 +71,8 @@ class Watched(NamedTuple):
 def impatient(rules: str) -> str:
     """The same alerts, without the time for which something must last, and with short windows over gaps."""
     rules = re.sub(r"(_over_time\([^()]+)\[(?:45s|1m|2m)\]", r"\1[3s]", rules)
-    return re.sub(r"> (300|1800)\b", "> 2", re.sub(r"\n +for: .*", "", rules))
+    rules = rules.replace("[125m:5m]) >= 25", "[5s:1s]) >= 3")
+    return re.sub(r"> (300|900|1800)\b", "> 2", re.sub(r"\n +for: .*", "", rules))
 
 
 @pytest.fixture
@@ -134,15 +136,50 @@ def bury(node: NodeProcess) -> None:
     node.post("/queue/bury", {"topic": "failed", "receipt": receipt, "reason": "no paper"})
 
 
-@pytest.mark.slow
-def test_every_query_of_the_dashboard_finds_something_and_a_healthy_cluster_raises_no_alert(watched: Watched) -> None:
-    def unanswered() -> list[str]:
-        use_everything(watched.nodes[0])
-        return [query for query in QUERIES if not watched.prometheus.finds(query)]
+def stage_incidents_of_topics(node: NodeProcess) -> None:
+    node.ok("/queue/settings", topic="drops", max_length=1, overflow="drop_oldest")
+    node.ok("/queue/pause", topic="{a}billing", publish=True)
+    node.ok("/queue/pause", topic="letters", consume=True)
+    node.ok("/queue/settings", topic="failed", dead_letter_topic="letters")
+    bury(node)
+    node.ok("/queue/publish", topic="poison", messages=[{"key": "k", "data": 1}] * 2)
+    for delay_ms in (0, 0, 3_600_000):
+        receipt = node.ok("/queue/consume", topic="poison")["receipt"]
+        node.ok("/queue/nack", topic="poison", receipt=receipt, error="boom", delay_ms=delay_ms)
 
-    wait_until(lambda: not unanswered(), f"an answer to each of {unanswered()}", SOON_S)
+
+@pytest.mark.slow
+@pytest.mark.parametrize("watched", [IMPATIENT_NODE], ids=["impatient"], indirect=True)
+def test_every_query_of_the_dashboard_finds_something_and_only_incidents_raise_alerts(watched: Watched) -> None:
+    node, prometheus = watched.nodes[0], watched.prometheus
+
+    def unanswered() -> set[str]:
+        use_everything(node)
+        return {query for query in QUERIES if not prometheus.finds(query)}
+
+    of_incidents = {query for query in QUERIES if re.match(r"max by .*\(\w+_(moved_letters|blocked_seconds)\)", query)}
+    wait_until(lambda: unanswered() == of_incidents, f"an answer to each of {unanswered() - of_incidents}", SOON_S)
     # Nobody consumes what this test publishes, and the rules do not wait for a slow start to end.
-    wait_until(lambda: watched.prometheus.firing <= {"SimpulTopicStuck"}, "no other alert", SOON_S)
+    wait_until(lambda: prometheus.firing <= {"SimpulTopicStuck"}, "no other alert", SOON_S)
+
+    def is_raised(alert: str, topic: str) -> bool:
+        node.ok("/queue/publish", topic="drops", data=1)
+        refused = node.post("/atomic", {"operations": [{"op": "queue.publish", "topic": "{a}billing", "data": 1}]})
+        assert refused.json["refusal"]["code"] == "topic_paused"
+        return prometheus.finds(f'ALERTS{{alertname="{alert}",topic="{topic}"}}')
+
+    stage_incidents_of_topics(node)
+    node.ok("/lock/acquire", resource="report", owner="alice", ttl_ms=600_000)
+    with closing(http.client.HTTPConnection(node.url.removeprefix("http://"))) as waiting:
+        waiting.request("POST", "/lock/acquire", '{"resource":"report","owner":"bob","timeout":300}')
+        for alert, topic in (
+            ("SimpulTopicLosesMessages", "drops"),
+            ("SimpulKeyBlocked", "poison"),
+            ("SimpulTopicPaused", "{a}billing"),
+            ("SimpulDeadLetters", "letters"),
+        ):
+            wait_until(partial(is_raised, alert, topic), alert, SOON_S)
+        wait_until(lambda: not unanswered(), "an answer to the queries of incidents", SOON_S)
 
 
 @pytest.mark.slow

@@ -83,8 +83,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} fails more than 1% of requests"
           page: docs/operate/runbook.md#simpulrequestsfail
+      # A dead-letter topic whose deliveries are paused raises SimpulDeadLetters instead.
       - alert: SimpulTopicStuck
-        expr: max by (topic, subscription) (last_over_time(simpul_topic_ready_age_seconds{simpul_release="RELEASE"}[2m])) > 300
+        expr: |-
+          max by (topic, subscription) (last_over_time(simpul_topic_ready_age_seconds{simpul_release="RELEASE"}[2m])) > 300
+          unless on (topic, subscription) (last_over_time(simpul_topic_moved_letters{simpul_release="RELEASE"}[2m])
+            and on (topic, subscription) last_over_time(simpul_topic_paused{simpul_release="RELEASE",what="consume"}[2m]))
         for: 5m
         labels: { simpul_release: "RELEASE", severity: page }
         annotations:
@@ -97,6 +101,36 @@ groups:
         annotations:
           summary: "{{ $labels.topic }} has a backlog and no worker"
           page: docs/operate/runbook.md#simpultopicwithoutworker
+      # Redis stores these counters. A new series only means a new partition owner, so its first value must not count.
+      - alert: SimpulTopicLosesMessages
+        expr: |-
+          (sum by (topic, subscription) (increase(simpul_topic_expired_total{simpul_release="RELEASE"}[10m])) > 0
+            or sum by (topic, subscription) (increase(simpul_topic_dropped_total{simpul_release="RELEASE"}[10m])) > 0)
+          and max by (topic, subscription) (max_over_time(simpul_topic_attended{simpul_release="RELEASE"}[10m])) == 0
+        for: 15m
+        labels: { simpul_release: "RELEASE", severity: ticket }
+        annotations:
+          summary: "{{ $labels.topic }} has no worker, and its messages expire or are dropped"
+          page: docs/operate/runbook.md#simpultopiclosesmessages
+      # The series is absent while the job runs again. The window bridges that.
+      - alert: SimpulKeyBlocked
+        expr: max by (topic, subscription) (max_over_time(simpul_topic_key_blocked_seconds{simpul_release="RELEASE"}[5m])) > 900
+        for: 10m
+        labels: { simpul_release: "RELEASE", severity: ticket }
+        annotations:
+          summary: "A job of {{ $labels.topic }} keeps failing, and others wait for its ordering key"
+          page: docs/operate/runbook.md#simpulkeyblocked
+      # Paused now and at 25 checks that span two hours, with a refusal in the last hour. `for` would miss a topic that
+      # gets one publish a day.
+      - alert: SimpulTopicPaused
+        expr: |-
+          max by (topic) (last_over_time(simpul_topic_paused{simpul_release="RELEASE",what="publish"}[2m]))
+          and count_over_time((max by (topic) (last_over_time(simpul_topic_paused{simpul_release="RELEASE",what="publish"}[5m])))[125m:5m]) >= 25
+          and on (topic) last_over_time(simpul_topic_refused_by_pause{simpul_release="RELEASE"}[1h])
+        labels: { simpul_release: "RELEASE", severity: ticket }
+        annotations:
+          summary: "{{ $labels.topic }} has been paused for two hours or more, and refuses messages"
+          page: docs/operate/runbook.md#simpultopicpaused
       - alert: SimpulTopicsNotCounted
         expr: last_over_time(simpul_topics_counted{simpul_release="RELEASE"}[2m]) == 0 unless on (instance) last_over_time(simpul_store_up{simpul_release="RELEASE"}[2m]) == 0
         for: 5m
@@ -119,7 +153,10 @@ groups:
           summary: "A consumer of {{ $labels.topic }} has had a message for {{ $value | humanizeDuration }}"
           page: docs/operate/runbook.md#simpuldeliverylasts
       - alert: SimpulDeadLetters
-        expr: max by (topic, subscription) (last_over_time(simpul_topic_dead_letters{simpul_release="RELEASE"}[2m])) > 0
+        expr: |-
+          max by (topic, subscription) (last_over_time(simpul_topic_dead_letters{simpul_release="RELEASE"}[2m])) > 0
+          or max by (topic, subscription) (last_over_time(simpul_topic_moved_letters{simpul_release="RELEASE"}[2m])
+            and on (topic, subscription) last_over_time(simpul_topic_paused{simpul_release="RELEASE",what="consume"}[2m]))
         labels: { simpul_release: "RELEASE", severity: ticket }
         annotations:
           summary: "{{ $labels.topic }} has {{ $value }} dead letters"
