@@ -11,7 +11,7 @@ from tests.docs.procedures.terminal import FLAVOUR, Terminal, block
 from tests.harness.manual_pages import Page, page
 from tests.harness.redis.redis_servers import ask, watched
 from tests.harness.redis.shipped_redis import ConfiguredServer
-from tests.harness.redis.used_redis import assert_has_application_keys, crash_and_restart, used_redis
+from tests.harness.redis.used_redis import Servers, assert_has_application_keys, crash_and_restart, used_redis
 from tests.harness.support import FLAVOURS, RedisServer, cluster, wait_until
 
 pytestmark = pytest.mark.slow
@@ -121,15 +121,14 @@ def test_repair_of_a_damaged_file_keeps_the_writes_that_the_replica_has(tmp_path
         primary.kill()
         damaged = primary.append_only_file
         damaged.write_bytes(damaged.read_bytes().replace(b"SET\r\n", bytes(5)))
-        for command in quoted:
-            if command.startswith(("REPLICAOF", "CONFIG")):
-                ask(replica, *command.split())
-            elif command == "replicaof":
-                primary.conf.write_text(f"{primary.conf.read_text()}replicaof {replica.host} {replica.port}\n")
-            elif command.startswith("redis-check-aof"):
-                terminal.succeed(f"echo y | {command.replace('FILE', str(damaged))}")
-        primary.start()
-        wait_until(lambda: "up" in [server.info().get("master_link_status") for server in servers], "replication")
+        promote, removed, added, repair = (
+            command for command in quoted if command.lower().startswith(("replicaof", "config", "redis-check-aof"))
+        )
+        ask(replica, *promote.split())
+        replica.conf.write_text(re.sub(rf"(?m)^{removed} .*\n", "", replica.conf.read_text()))
+        primary.conf.write_text(f"{primary.conf.read_text()}{added} {replica.host} {replica.port}\n")
+        terminal.succeed(f"echo y | {repair.replace('FILE', str(damaged))}")
+        crash_and_restart(Servers(primary=replica, replica=primary))
         assert [ask(server, "EXISTS", "session:late") for server in servers] == [1, 1]
         assert_has_application_keys(servers)
 
