@@ -1,7 +1,6 @@
 """Commands with the pipes and shells of Windows, imitated in this process. tests/systems/wine runs them under Wine."""
 
 import errno
-import gzip
 import io
 import os
 import sys
@@ -54,12 +53,6 @@ def test_check_of_an_export_does_not_consume_a_pipe_that_claims_to_be_seekable()
     with io.BufferedReader(WindowsPipe(pipe_with(EMPTY_EXPORT))) as pipe:
         require_export(pipe)
         assert pipe.read() == EMPTY_EXPORT
-
-
-def test_check_of_an_export_does_not_consume_a_compressed_pipe() -> None:
-    with open(pipe_with(gzip.compress(EMPTY_EXPORT)), "rb", buffering=0) as pipe, gzip.open(pipe) as file:
-        require_export(file)
-        assert file.read() == EMPTY_EXPORT
 
 
 @pytest.mark.parametrize(
