@@ -31,7 +31,7 @@ class Selection:
         taken = set(other.ids if other else ())
         self.topic = topic
         self.before = before
-        self.ids = [id for id in ids if id not in taken]
+        self.ids: list[str] = [id for id in ids if id not in taken]
         self.unsettled = set(self.ids)
         """The ids of the rows that the sweep has yet to check, or has left unpublished."""
         self.other = other
