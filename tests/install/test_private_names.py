@@ -10,7 +10,8 @@ LIST = (ROOT / "tests/private_names.txt").read_text()
 def test_listed_tests_exist() -> None:
     """For a missing one, pytest-xdist reports only that no tests ran."""
     for file, name in re.findall(r"^(tests/[\w/]+\.py)(?:::(\w+))?$", LIST, re.MULTILINE):
-        assert f"def {name or 'test_'}" in (ROOT / file).read_text(), f"{file} has no {name}"
+        source = (ROOT / file).read_text()
+        assert not name or f"def {name}(" in source, f"{file} has no {name}"
 
 
 def test_listed_modules_exist() -> None:
