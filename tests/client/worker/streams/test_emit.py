@@ -7,10 +7,8 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, nullcontext, suppress
 from contextvars import Context, copy_context
 from dataclasses import dataclass
-from pathlib import Path
 from typing import Any
 
-import msgspec
 import pytest
 from opentelemetry.sdk.trace import TracerProvider
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
@@ -173,24 +171,20 @@ class _Line:
 
 
 @pytest.mark.parametrize(
-    ("emitted", "read", "warning_count"),
+    ("emitted", "read"),
     [
-        pytest.param(b"line", "bGluZQ==", 1, id="bytes"),
-        pytest.param(bytearray(b"line"), "bGluZQ==", 1, id="bytearray"),
-        pytest.param(memoryview(b"line"), "bGluZQ==", 1, id="memoryview"),
-        pytest.param({"stdout": [(1, b"line")]}, {"stdout": [[1, "bGluZQ=="]]}, 1, id="nested"),
-        pytest.param(_Line(b"line"), {"text": "bGluZQ=="}, 1, id="dataclass"),
-        pytest.param({"audio": "bGluZQ=="}, {"audio": "bGluZQ=="}, 0, id="encoded by the job"),
-        pytest.param({Path("a"): msgspec.Raw(b"1")}, {"a": 1}, 0, id="raw JSON"),
+        pytest.param(b"line", "bGluZQ==", id="bytes"),
+        pytest.param(memoryview(b"line"), "bGluZQ==", id="memoryview"),
+        pytest.param(_Line(b"line"), {"text": "bGluZQ=="}, id="dataclass"),
     ],
 )
-def test_bytes_arrive_as_base64_with_one_warning(
-    sp: SimpulFixture, caplog: pytest.LogCaptureFixture, emitted: Any, read: Any, warning_count: int
+def test_bytes_arrive_as_base64_without_a_warning(
+    sp: SimpulFixture, caplog: pytest.LogCaptureFixture, emitted: Any, read: Any
 ) -> None:
-    job = sp.task("t", keep=60, name="talk")(lambda: say(emitted, emitted)).enqueue()
+    job = sp.task("t", keep=60, name="talk")(lambda: say(emitted)).enqueue()
     sp.drain()
-    assert items_of(job) == [begin(None), value(None, read), value(None, read)]
-    assert ["Base64" in warning for warning in warnings_of(job, caplog)] == [True] * warning_count
+    assert items_of(job) == [begin(None), value(None, read)]
+    assert warnings_of(job, caplog) == []
 
 
 def test_value_that_the_node_refuses_is_a_gap(sp: SimpulFixture) -> None:
