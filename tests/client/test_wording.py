@@ -14,6 +14,7 @@ from typing import Any
 import pytest
 from simpul import AsyncSimpul, LockHeld, LockLost, NoAnswer, Retry, Simpul
 from simpul.cache import cache_calls
+from simpul.cli.options import Seconds
 from simpul.errors import SubscriptionUnknown, TopicFull, TopicPaused
 
 from tests.client.lock.forced import end_hold
@@ -203,6 +204,9 @@ def test_probable_mistakes_are_logged(caplog: pytest.LogCaptureFixture) -> None:
 
 def test_long_time_that_is_given_as_a_timedelta_is_not_logged(caplog: pytest.LogCaptureFixture) -> None:
     with Simpul("http://127.0.0.1:1", timeout=timedelta(hours=31)) as sp:
+        sp.lock("a", ttl=timedelta(hours=3.4))
+        sp.locked("a", ttl=timedelta(hours=3.5))
+        sp.lock("a", ttl=Seconds().convert("3.6h", None, None))
         sp.topic("a").worker(visibility=timedelta(hours=3.1))(print)
         sp.topic("b").bulk_worker(linger=timedelta(hours=3.2))(print)
         sp.task(sp.topic("c", visibility=timedelta(hours=3.3)), name="show")(lambda: None)

@@ -17,10 +17,11 @@ from simpul.blocking.lock import Lock, Function, locked
 from simpul.blocking.task import Batch, Job, Task, batch, enqueue, fallback_task, task
 from simpul.blocking.topic import Topic
 from simpul.common.argument_names import explains_arguments
+from simpul.common.misread_flags import warn_of_text_for_false
 
 from simpul.common.payload import Data
 from simpul.common.require_list import NameOrNames, flattened
-from simpul.common.seconds import Seconds, to_seconds
+from simpul.common.seconds import Seconds, noting_unit, to_seconds
 from simpul.lock.options import LockOptions, OnLost
 from simpul.queue import schedules, topic_admin
 from simpul.queue.publish_options import JobOptions, checked, outgoing
@@ -78,7 +79,7 @@ class Simpul(CacheClient):
         options = LockOptions(
             (name,),
             owner=owner,
-            ttl=to_seconds(ttl),
+            ttl=noting_unit(ttl),
             wait=to_seconds(wait),
             shared=shared,
             reentrant=reentrant,
@@ -104,7 +105,7 @@ class Simpul(CacheClient):
         options = LockOptions(
             flattened(names),
             owner=owner,
-            ttl=to_seconds(ttl),
+            ttl=noting_unit(ttl),
             wait=to_seconds(wait),
             shared=shared,
             on_lost=on_lost,
@@ -131,7 +132,7 @@ class Simpul(CacheClient):
         options = LockOptions(
             (name,),
             owner=owner,
-            ttl=to_seconds(ttl),
+            ttl=noting_unit(ttl),
             wait=to_seconds(wait),
             limit=limit,
             permits=permits,
@@ -154,7 +155,7 @@ class Simpul(CacheClient):
 
         With `reentrant`, the function may call itself. Put this decorator below that of a task or a worker.
         """
-        options = LockOptions((name,), ttl=to_seconds(ttl), wait=to_seconds(wait), shared=shared, reentrant=reentrant)
+        options = LockOptions((name,), ttl=noting_unit(ttl), wait=to_seconds(wait), shared=shared, reentrant=reentrant)
         return locked(self, name, options)
 
     @overload
@@ -281,6 +282,7 @@ class Simpul(CacheClient):
         """
         target, call = self._topic_of(topic), call_by_name(task, args, kwargs)
         if run_hooks:
+            warn_of_text_for_false("run_hooks", run_hooks, "the before_publish hooks run")
             return enqueue(target, call, checked(options), None)
         published = target._publish(outgoing(target.name, call, **options))
         return Job(target, published.id, None, is_duplicate=published.duplicate)
@@ -360,9 +362,7 @@ class Simpul(CacheClient):
         """
         found, cursor = list[ListedTopic](), None
         while len(found) < max:
-            page = topic_admin.topics(
-                self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body
-            )
+            page = topic_admin.topics(self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body)
             found += page.topics
             if (cursor := page.cursor) is None:
                 break
