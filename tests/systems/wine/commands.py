@@ -7,7 +7,9 @@ from simpul import Simpul
 
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.support import DEADLINE_S, ROOT, free_port
-from tests.systems.wine.environment import Windows, on_windows
+from tests.systems.wine.environment import TEST_TIMEOUT_S, Windows, on_windows
+
+pytestmark = pytest.mark.timeout(TEST_TIMEOUT_S)
 
 TEXT = "café → 😀"
 
@@ -19,7 +21,7 @@ TEXT = "café → 😀"
         ("--version", shipped().version),
         ("status", "n3"),
         ("members", "n3"),
-        ("keys create laptop --scope cache:read:", "laptop"),
+        ("keys create laptop --allow cache:read:", "laptop"),
         ("waits", "known to the leader"),
         ("cluster export -", "cluster_id"),
         ("scripts diff", shipped().version),

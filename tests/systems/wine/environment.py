@@ -22,6 +22,8 @@ from tests.harness.support import ROOT, wait_until
 
 SLOW_START_S = 240.0
 """The deadline for a program. On a busy machine, Wine takes a minute to start one."""
+TEST_TIMEOUT_S = 1800
+"""The first test includes the installation, and the tutorial starts a dozen programs."""
 _HOME = ROOT / "build" / "windows"
 _PYTHON = _HOME / "python"
 _VENV = _HOME / "venv"

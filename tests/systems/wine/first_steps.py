@@ -6,7 +6,9 @@ from collections.abc import Callable
 import pytest
 
 from tests.harness.manual_pages import Page, Step, page, steps
-from tests.systems.wine.environment import Windows
+from tests.systems.wine.environment import TEST_TIMEOUT_S, Windows
+
+pytestmark = pytest.mark.timeout(TEST_TIMEOUT_S)
 
 Localize = Callable[[str], str]
 
@@ -41,7 +43,6 @@ def test_readme_program_runs_its_job_and_stops_on_ctrl_c(windows: Windows, local
         assert "Traceback" not in console.text
 
 
-@pytest.mark.timeout(1200)  # it starts a dozen programs
 def test_tutorial_works_with_the_differences_that_it_lists(windows: Windows, localize: Localize) -> None:
     tutorial = page("docs/tutorial.md")
     save_programs(windows, tutorial, localize)

@@ -7,7 +7,9 @@ import pytest
 from simpul import Simpul
 
 from tests.harness.support import call
-from tests.systems.wine.environment import Windows
+from tests.systems.wine.environment import TEST_TIMEOUT_S, Windows
+
+pytestmark = pytest.mark.timeout(TEST_TIMEOUT_S)
 
 WAITING_PROGRAM = """
 import asyncio, threading
