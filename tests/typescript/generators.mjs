@@ -3,6 +3,9 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 
+import { currentJob } from "simpul";
+import superjson from "superjson";
+
 import { client, durable, KEEP } from "./helpers.mjs";
 
 function* plain() {
@@ -15,8 +18,8 @@ async function* asynchronous() {
 
 const GENERATOR_FUNCTIONS = [plain, asynchronous, asynchronous.bind(null), new Proxy(plain, {})];
 
-async function resultOf(sp, functions) {
-  const tasks = sp.tasks(randomUUID(), KEEP);
+async function resultOf(sp, functions, transformer) {
+  const tasks = sp.tasks(randomUUID(), { ...KEEP, transformer });
   tasks.worker(functions);
   return (await tasks.enqueue("run", [])).result();
 }
@@ -40,6 +43,19 @@ test("an aroundJob hook can iterate the generator of a task", async (t) => {
   for (const run of [plain, asynchronous]) await resultOf(sp, { run });
   assert.deepEqual(values, ["a", "a"]);
 });
+
+for (const [subject, taskFor] of [
+  ["task", (work) => work],
+  ["step", (work) => () => currentJob().step("a", work)],
+]) {
+  test(`a generator function as a ${subject} works only if the job's transformer iterates it`, async (t) => {
+    const { sp } = client(t);
+    const iterating = { serialize: (value) => [...value], deserialize: (stored) => stored }; // as seroval does
+    assert.deepEqual(await resultOf(sp, { run: taskFor(plain) }, iterating), ["a"]);
+    await assert.rejects(resultOf(sp, { run: taskFor(asynchronous) }, iterating), /is a generator function/);
+    await assert.rejects(resultOf(sp, { run: taskFor(plain) }, superjson), /is a generator function/);
+  });
+}
 
 test("a class of tasks may have a generator method as a helper", async (t) => {
   class Reports {
