@@ -21,7 +21,7 @@ TEXT = "café → 😀"
         ("--version", shipped().version),
         ("status", "n3"),
         ("members", "n3"),
-        ("keys create laptop --allow cache:read:", "laptop"),
+        ("keys create laptop --allow cache:read:", "shown once"),
         ("waits", "known to the leader"),
         ("cluster export -", "cluster_id"),
         ("scripts diff", shipped().version),
