@@ -180,3 +180,11 @@ def test_provider_from_a_wrapped_get_tracer_provider_enables_tracing(
     monkeypatch.setattr(trace, "_TRACER_PROVIDER", None)
     monkeypatch.setattr(trace, "get_tracer_provider", wrapper)
     assert "traceparent" in (traced_headers("orders", None) or {})
+
+
+@pytest.mark.usefixtures("spans")
+def test_message_with_a_subclass_of_str_in_a_header_gets_its_trace_context() -> None:
+    class Tenant(str):
+        __slots__ = ()
+
+    assert "traceparent" in (traced_headers("orders", {"tenant": Tenant("acme")}) or {})

@@ -14,6 +14,7 @@ import msgspec
 
 from simpul import api_types
 from simpul.api_types import BODY_BYTES_MAX, PUBLISH_BATCH_MAX, OutgoingMessage, PublishedBatch, PublishRequest
+from simpul.common.payload import to_json
 from simpul.error import SimpulError
 from simpul.errors import BatchTooLarge, BodyTooLarge, FieldUnknown, ScopeMissing, TopicFull
 from simpul.queue.hints import log_publish_warning
@@ -251,7 +252,7 @@ def in_requests(messages: Iterable[OutgoingMessage]) -> Iterator[list[OutgoingMe
 def _split_for_headers(messages: list[OutgoingMessage]) -> Iterator[list[OutgoingMessage]]:
     """A `Batcher` counts only the data, but baggage may add a kilobyte to each message."""
     has_headers = any(message.headers for message in messages)
-    if len(messages) == 1 or not has_headers or len(msgspec.json.encode(messages)) <= _BATCH_BYTES_MAX:
+    if len(messages) == 1 or not has_headers or len(to_json(messages)) <= _BATCH_BYTES_MAX:
         yield messages
     else:
         middle = len(messages) // 2
