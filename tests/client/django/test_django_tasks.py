@@ -22,8 +22,15 @@ settings.configure(TASKS={{"default": {{**backend, "OPTIONS": {{"prefix": prefix
 django.setup()
 """
 PROGRAM = f"""{SETUP}
+from opentelemetry import trace
+from opentelemetry.sdk.trace import TracerProvider
+from opentelemetry.sdk.trace.export import SimpleSpanProcessor
+from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 from shop import divide
 
+provider, exporter = TracerProvider(), InMemorySpanExporter()
+provider.add_span_processor(SimpleSpanProcessor(exporter))
+trace.set_tracer_provider(provider)
 good, bad = divide.enqueue(6, by=2), divide.enqueue(1, by=0)
 print(divide.get_result(good.id).status)
 with SimpulFixture(url, timeout={DEADLINE_S}) as simpul:
@@ -31,17 +38,19 @@ with SimpulFixture(url, timeout={DEADLINE_S}) as simpul:
 for result in (good, bad):
     result.refresh()
 print(good.status, good.return_value, bad.status, bad.errors[0].exception_class.__name__)
+(failed,) = (span.attributes for span in exporter.get_finished_spans() if "error.type" in span.attributes)
+print(failed["messaging.simpul.task"], failed["error.type"])
 """
 
 
-def test_a_task_is_enqueued_and_has_its_result_or_its_error(
+def test_a_task_is_enqueued_and_has_its_result_or_its_error_also_in_its_span(
     urls: list[str], name: Callable[[], str], tmp_path: Path
 ) -> None:
     """Django keeps its backends for the life of a process, so the program has a process of its own."""
     (tmp_path / "shop.py").write_text("from django_tasks import task\n@task\ndef divide(x, by): return x // by\n")
     command = [sys.executable, "-c", PROGRAM, urls[0], name()]
     output = subprocess.check_output(command, cwd=tmp_path, text=True, timeout=START_MOST_S)
-    assert output.split() == ["READY", "SUCCESSFUL", "3", "FAILED", "ZeroDivisionError"]
+    assert output.splitlines() == ["READY", "SUCCESSFUL 3 FAILED ZeroDivisionError", "shop.divide ZeroDivisionError"]
 
 
 ORDERS = """
