@@ -1,7 +1,7 @@
 // The tasks of jobs.py, in TypeScript.
 import "./traced.mjs";
 import { once } from "node:events";
-import { propagation, trace } from "@opentelemetry/api";
+import { context, propagation, trace } from "@opentelemetry/api";
 import { currentJob, Reject, Retry } from "simpul";
 import { sp } from "./client.js";
 import { record } from "./records.mjs";
@@ -58,8 +58,9 @@ const functions = {
 
 await tasks.topic.configure({ max_deliveries: 1 });
 await sp.topic(`${TOPIC}-limited`).configure({ max_deliveries: 1 });
-// A framework may start a worker inside the span of a request.
-trace.getTracer("shop").startActiveSpan("request", (span) => {
+// A framework may start a worker inside a request, whose span and baggage must not reach the jobs.
+const ofRequest = propagation.setBaggage(context.active(), propagation.createBaggage({ visitor: { value: "ada" } }));
+trace.getTracer("shop").startActiveSpan("request", {}, ofRequest, (span) => {
   tasks.worker(functions, { concurrency: 4 });
   span.end();
 });
