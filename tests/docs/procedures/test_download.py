@@ -84,6 +84,8 @@ def test_download_accepts_a_folder_with_only_placeholders(terminal: Terminal, ba
     terminal.succeed(f"rm backup/*; (cd backup; touch {names}); tools/download-backup {backup} env")
     assert contents(backup).items() <= contents(terminal.folder / "backup").items()
     assert set(contents(terminal.folder / "backup.1")) == set(names.split())
+    tracked = {".gitkeep", ".keep", "README.md"} & set(names.split())
+    assert tracked <= set(contents(terminal.folder / "backup")), "Git would report them as deleted"
 
 
 def test_download_stays_hidden_from_git_if_its_folder_had_a_gitignore(terminal: Terminal, backup: Path) -> None:
