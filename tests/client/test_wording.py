@@ -14,8 +14,9 @@ from typing import Any
 import pytest
 from simpul import AsyncSimpul, LockHeld, LockLost, NoAnswer, Retry, Simpul
 from simpul.cache import cache_calls
-from simpul.cli.options import Seconds
+from simpul.django.connection import client_at, options_of
 from simpul.errors import SubscriptionUnknown, TopicFull, TopicPaused
+from simpul.redis_lock import Lock as RedisLock
 
 from tests.client.lock.forced import end_hold
 from tests.harness.network.certificates import make_certificates
@@ -202,15 +203,31 @@ def test_probable_mistakes_are_logged(caplog: pytest.LogCaptureFixture) -> None:
     assert visibility.startswith("visibility=60000 is in seconds, and more than an hour.")
 
 
-def test_long_time_that_is_given_as_a_timedelta_is_not_logged(caplog: pytest.LogCaptureFixture) -> None:
-    with Simpul("http://127.0.0.1:1", timeout=timedelta(hours=31)) as sp:
-        sp.lock("a", ttl=timedelta(hours=3.4))
-        sp.locked("a", ttl=timedelta(hours=3.5))
-        sp.lock("a", ttl=Seconds().convert("3.6h", None, None))
-        sp.topic("a").worker(visibility=timedelta(hours=3.1))(print)
-        sp.topic("b").bulk_worker(linger=timedelta(hours=3.2))(print)
-        sp.task(sp.topic("c", visibility=timedelta(hours=3.3)), name="show")(lambda: None)
-    assert caplog.messages == []
+@pytest.mark.parametrize(
+    "use",
+    [
+        lambda _, time: Simpul("http://127.0.0.1:1", timeout=time).close(),
+        lambda _, time: client_at("http://127.0.0.1:1", options_of({"timeout": time}, {})).close(),
+        lambda sp, time: sp.lock("a", ttl=time),
+        lambda sp, time: sp.locks("a", "b", ttl=time),
+        lambda sp, time: sp.semaphore("a", limit=2, ttl=time),
+        lambda sp, time: sp.locked("a", ttl=time),
+        lambda sp, time: RedisLock(sp, "a", timeout=time),
+        lambda sp, time: sp.topic(type(time).__name__).worker(visibility=time)(print),
+        lambda sp, time: sp.topic(type(time).__name__).bulk_worker(linger=time)(print),
+        lambda sp, time: sp.topic(type(time).__name__, visibility=time).worker(print),
+    ],
+)
+def test_long_time_as_a_number_is_logged_even_after_an_equal_timedelta(
+    caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch, use: Callable[[Simpul, Any], object]
+) -> None:
+    monkeypatch.setattr("simpul.common.warn_once._subjects", {})
+    with Simpul("http://127.0.0.1:1") as sp:
+        use(sp, timedelta(hours=2))
+        assert caplog.messages == []
+        use(sp, 7200)
+    (warning,) = caplog.messages
+    assert re.match(r"\w+=7200(\.0)? is in seconds, and more than an hour", warning)
 
 
 async def test_blocking_client_in_async_code_points_to_the_async_client(sp: Simpul, name: Name) -> None:

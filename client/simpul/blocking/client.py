@@ -21,8 +21,8 @@ from simpul.common.misread_flags import warn_of_text_for_false
 
 from simpul.common.payload import Data
 from simpul.common.require_list import NameOrNames, flattened
-from simpul.common.seconds import Seconds, noting_unit, to_seconds
-from simpul.lock.options import LockOptions, OnLost
+from simpul.common.seconds import Seconds, to_seconds
+from simpul.lock.options import LockOptions, OnLost, ttl_seconds
 from simpul.queue import schedules, topic_admin
 from simpul.queue.publish_options import JobOptions, checked, outgoing
 from simpul.queue.publish_span import traced_headers
@@ -79,7 +79,7 @@ class Simpul(CacheClient):
         options = LockOptions(
             (name,),
             owner=owner,
-            ttl=noting_unit(ttl),
+            ttl=ttl_seconds(ttl, max_hold),
             wait=to_seconds(wait),
             shared=shared,
             reentrant=reentrant,
@@ -105,7 +105,7 @@ class Simpul(CacheClient):
         options = LockOptions(
             flattened(names),
             owner=owner,
-            ttl=noting_unit(ttl),
+            ttl=ttl_seconds(ttl),
             wait=to_seconds(wait),
             shared=shared,
             on_lost=on_lost,
@@ -132,7 +132,7 @@ class Simpul(CacheClient):
         options = LockOptions(
             (name,),
             owner=owner,
-            ttl=noting_unit(ttl),
+            ttl=ttl_seconds(ttl, max_hold),
             wait=to_seconds(wait),
             limit=limit,
             permits=permits,
@@ -155,7 +155,7 @@ class Simpul(CacheClient):
 
         With `reentrant`, the function may call itself. Put this decorator below that of a task or a worker.
         """
-        options = LockOptions((name,), ttl=noting_unit(ttl), wait=to_seconds(wait), shared=shared, reentrant=reentrant)
+        options = LockOptions((name,), ttl=ttl_seconds(ttl), wait=to_seconds(wait), shared=shared, reentrant=reentrant)
         return locked(self, name, options)
 
     @overload

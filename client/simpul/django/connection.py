@@ -10,7 +10,7 @@ from typing import Any
 from django.core.exceptions import ImproperlyConfigured
 
 from simpul import Simpul
-from simpul.common.seconds import noting_unit
+from simpul.common.seconds import to_seconds
 
 _OF_CLIENT = {"key": None, "tls": None, "timeout": 10.0}
 OF_REDIS = {
@@ -43,7 +43,8 @@ def options_of(given: Mapping[str, Any] | None, defaults: Mapping[str, Any]) -> 
 
 def parse_setting(name: str, value: Any, default: Any) -> Any:
     """Settings often come from the environment, as strings. An empty one stands for the default."""
-    value = noting_unit(value)
+    if name != "timeout":  # the client warns of a long timeout unless that is a timedelta
+        value = to_seconds(value)
     if name == "local_cache" and isinstance(value, str) and re.fullmatch(r"\d*", value.strip()):
         return int(value.strip() or default)
     if not isinstance(value, str) or not (name in _TIMES or isinstance(default, bool)):
