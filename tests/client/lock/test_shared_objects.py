@@ -43,17 +43,20 @@ async def test_hand_over_to_a_caller_that_never_acquires_is_no_loss(client, name
     assert not caplog.messages
 
 
-async def test_second_permit_of_one_caller_names_the_option_owner(client, name, caplog):
+async def test_second_permit_of_one_caller_names_permits_before_owner(client, name, caplog):
     semaphore = client.semaphore(resource := name(), limit=3, wait=0)
     await done((await done(semaphore.acquire())).release())
     holds = [await done(semaphore.acquire()), await done(client.semaphore(resource, limit=3, owner="job").acquire())]
     assert not caplog.messages
     for _ in range(2):
-        with pytest.raises(LockHeld, match="owner="):
+        with pytest.raises(LockHeld, match=r"permits=2.*owner="):
             await done(semaphore.acquire())
-    assert ["owner=" in message for message in caplog.messages] == [True]
+    (warning,) = caplog.messages
+    assert warning.index("permits=2") < warning.index("owner=")
     for held in holds:
         await done(held.release())
+    both = await done(client.semaphore(resource, limit=2, permits=2, wait=0).acquire())
+    await done(both.release())
 
 
 async def test_copy_of_an_unused_lock_releases_the_hold_of_the_original(client, name):
