@@ -28,6 +28,7 @@ from simpul.queue.hints import log_publish_warning
 from simpul.queue.message import Delivered, Source
 from simpul.queue.publish_options import PublishOptions, outgoing, takes_publish_options
 from simpul.transport.call import Call, call
+from simpul.transport.non_finite import warn_if_not_finite
 from simpul.transport.request_id import new_request_id
 from simpul.worker.checks.duplicate_ids import warn_of_own_id
 from simpul.worker.hooks import Hooks
@@ -108,6 +109,7 @@ class Group:
         """Add to an integer, with the arguments of `Simpul.increment`. Additions by other programs never conflict with
         this one.
         """
+        warn_if_not_finite("by", by)
         self._operations.append(
             IncrementValue(
                 key=key,

@@ -20,9 +20,9 @@ def _nothing_was_logged(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("simpul.common.warn_once._subjects", {})
 
 
-def with_message(sp: Simpul, name: str) -> Topic:
+def with_message(sp: Simpul, name: str, **options: Any) -> Topic:
     topic = sp.topic(name)
-    topic.publish(1)
+    topic.publish(1, **options)
     return topic
 
 
@@ -93,6 +93,8 @@ def test_refusal_of_another_field_beside_infinity_keeps_its_message(sp, name):
     [
         (lambda sp, key: sp.rate_limit(key, limit=5, per=60, cost=math.inf).remaining, 4, "cost=inf"),
         (lambda sp, key: sp.increment(key, math.nan), 1, "by=nan"),
+        (lambda sp, key: sp.semaphore(key, limit=2, permits=math.inf).acquire().mode, "semaphore", "permits=inf"),
+        (lambda sp, key: with_message(sp, key, priority=math.inf).consume()[0].data, 1, "priority=inf"),
         (lambda sp, key: sp.topic(key).configure(max_deliveries=math.inf), None, "max_deliveries=inf"),
     ],
 )

@@ -31,6 +31,7 @@ from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
 from simpul.queue.topic_settings import TopicSettings
 from simpul.tasks.functions import TaskCall, call_by_name, require_bool
 from simpul.tasks.jobs import require_topic_name
+from simpul.transport.non_finite import warn_if_not_finite
 
 
 @explains_arguments
@@ -129,6 +130,7 @@ class Simpul(CacheClient):
         If `max_hold` is as long as `ttl`, the hold is not renewed. So `limit=5, ttl=1, max_hold=1` without a release
         lets five holders begin in each second.
         """
+        warn_if_not_finite("permits", permits)
         options = LockOptions(
             (name,),
             owner=owner,

@@ -21,6 +21,7 @@ from simpul.common.warn_once import warn_once
 from simpul.errors import FieldInvalid, ScopeMissing
 from simpul.queue.cron import normalised
 from simpul.transport.call import Call, Flow, call, read
+from simpul.transport.non_finite import warn_if_not_finite
 from simpul.transport.request_id import new_request_id
 
 Missed = Literal["once", "skip", "all"]
@@ -106,6 +107,7 @@ def request(
     headers: Mapping[str, str] | None = None,
     coalesce: bool = False,
 ) -> ScheduleRequest:
+    warn_if_not_finite("priority", priority)
     return ScheduleRequest(
         topic=topic,
         name=name,
