@@ -46,6 +46,6 @@ def _warn_once(aliases: tuple[str, ...]) -> None:
     _log.warning(
         "clear() has removed the values of all these caches, with any sessions in them: %s. They have the same nodes "
         "and KEY_PREFIX, so they share their keys. Give each its own KEY_PREFIX in CACHES. If they are meant to share "
-        'them, call delete_pattern("*") in place of clear(). This is logged once.',
+        'them, call delete_pattern("*") for each version in place of clear(). This is logged once.',
         ", ".join(map(repr, aliases)),
     )
