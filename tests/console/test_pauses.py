@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, Page, Route, expect
 
 from tests.console.helpers import HOUR_MS, add_dead_letters, open_page, ready_count
 from tests.console.locators import stuck
@@ -72,6 +72,32 @@ def test_now_and_schedules_work_if_a_node_refuses_the_order_paused(page: Page) -
     expect(page.get_by_text("Paused:")).to_have_text("Paused: graves (deliveries; 1 message)")
     open_page(page, "schedules")
     expect(row(page, "daily")).to_have_count(3)
+
+
+@pytest.mark.usefixtures("old_node")
+def test_topics_page_says_why_an_old_node_refuses_the_order_paused(page: Page) -> None:
+    open_page(page, "topics")
+    page.get_by_label("First").select_option("paused")
+    expect(page.get_by_role("alert")).to_contain_text("This node cannot list paused topics first")
+    page.get_by_label("First").select_option("name")
+    expect(row(page, "graves")).to_be_visible()
+
+
+@pytest.mark.parametrize("listing", ["fails", "hangs"])
+def test_schedules_are_shown_if_the_topics_cannot_be_listed(page: Page, listing: str) -> None:
+    """The list of topics needs every Redis server, but the schedules of one topic need only its own."""
+
+    def break_listing(route: Route) -> None:
+        if listing == "fails":
+            route.fulfill(status=404, json={"title": "Redis is unreachable"})  # the fixture `page` tolerates no 503
+
+    page.route("**/queues?sort=paused*", break_listing)
+    try:
+        open_page(page, "schedules", "mail")
+        expect(row(page, "daily")).to_have_count(1)
+        expect(page.get_by_text("Pauses are not marked")).to_have_count(1 if listing == "fails" else 0)
+    finally:
+        page.unroute_all(behavior="ignoreErrors")
 
 
 def test_topic_page_counts_expired_and_dropped_messages(page: Page, node: NodeProcess) -> None:
