@@ -12,7 +12,6 @@ CACHED_S = 10.0
 """Monitors poll the status, and listing the topics takes a call for each partition."""
 WAIT_S = 1.0
 SHOWN_MAX = 20
-_EVERY_NAME = (b"",)
 
 
 class PausedTopic(msgspec.Struct):
@@ -36,7 +35,7 @@ class PausedTopics:
         self._checked_s = -math.inf
 
     async def current(self, *, is_store_usable: bool) -> list[PausedTopic] | None:
-        """The first paused topics by name. None if Redis refuses requests, or if the check is slow or has failed."""
+        """The first paused topics by name. None if Redis refuses requests, or if no recent check has succeeded."""
         if not is_store_usable:
             return None
         if self._paused.value is None or steady_s() - self._checked_s >= CACHED_S:
@@ -45,9 +44,8 @@ class PausedTopics:
         return self._paused.value
 
     async def _read(self) -> list[PausedTopic]:
-        page = await self._listing.page("paused", "", SHOWN_MAX, "", _EVERY_NAME)
-        return [
-            PausedTopic(listed.topic, listed.subscription, listed.paused_in, listed.paused_out)
-            for listed in page.topics
-            if listed.paused_in or listed.paused_out
-        ]
+        paused = []
+        for counted in await self._listing.paused(SHOWN_MAX):
+            topic, _, subscription = counted.name.decode().partition("\1")
+            paused.append(PausedTopic(topic, subscription or None, counted.paused_in, counted.paused_out))
+        return paused

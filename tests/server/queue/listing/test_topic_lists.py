@@ -6,6 +6,7 @@ from typing import Any, cast
 
 import pytest
 
+from simpul_server.cluster import paused_topics
 from simpul_server.error_registry import StoreLoading
 from simpul_server.keys import Keys
 from simpul_server.queue.listing import cached_list, list_topics, own_topics, topic_summaries
@@ -17,7 +18,7 @@ from simpul_server.queue.listing.topic_counts import Counted
 from simpul_server.queue.listing.topic_summaries import summary_of
 from simpul_server.queue.metrics import TopicMetrics
 from tests.harness.in_process.direct_node import DirectNode
-from tests.harness.support import eventually
+from tests.harness.support import DEADLINE_S, eventually
 
 
 class Time:
@@ -113,6 +114,22 @@ async def test_sort_paused_lists_paused_topics_and_subscriptions_first(
         ("active", None, False, False),
         ("events", None, False, False),
     ]
+
+
+async def test_pauses_for_the_status_are_found_without_sorting_all_topics(
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await publish(direct_node, "active")
+    for topic in ("resumed", "billing", "audit"):
+        await direct_node.ask("/queue/pause", topic=topic, publish=True)
+    monkeypatch.setattr(cached_list, "KEPT_FROM", 2)
+    await own(direct_node).count()
+    await direct_node.ask("/queue/pause", topic="resumed", publish=False)
+    monkeypatch.delattr(list_topics, "_sorted_in_chunks")
+    monkeypatch.setattr(paused_topics, "WAIT_S", DEADLINE_S)
+    listing = list_topics.TopicListing(direct_node.scripts, direct_node.keys, direct_node.queues.rates)
+    paused = await paused_topics.PausedTopics(listing).current(is_store_usable=True)
+    assert [topic.topic for topic in paused or ()] == ["audit", "billing"]
 
 
 def test_what_began_in_this_millisecond_has_an_age() -> None:
