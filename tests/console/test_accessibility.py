@@ -74,9 +74,11 @@ def violations(page: Page, axe: str) -> list[str]:
 
 
 @pytest.fixture(scope="module", autouse=True)
-def _job_and_schedule(node: NodeProcess) -> None:
+def _job_schedules_and_pause(node: NodeProcess) -> None:
     start(node, "orders", "order-1")
     node.ok("/queue/schedule", topic="orders", name="hourly", every_ms=HOUR_MS, data=1)
+    node.ok("/queue/schedule", topic="billing", name="hourly", every_ms=HOUR_MS, data=1)
+    node.ok("/queue/pause", topic="billing", publish=True)
 
 
 @pytest.mark.first_cases(1)

@@ -67,3 +67,15 @@ def test_paused_topics_are_at_most_ten_seconds_old_and_unknown_without_redis(clu
     assert node.get("/cluster").json["paused_topics"] == [billing]
     node.cut_from_redis()
     cluster.wait_until(lambda: node.get("/cluster").json["paused_topics"] is None, "the outage to be noticed")
+
+
+@on_virtual_time
+def test_paused_topic_counts_as_refusing_while_a_tick_of_its_schedule_is_due(cluster: TimedCluster) -> None:
+    def is_refusing() -> bool:
+        sample = b'simpul_topic_refused_by_pause{topic="billing"} 1'
+        return any(sample in node.get("/metrics").body for node in cluster.nodes)
+
+    cluster.nodes[0].ok("/queue/schedule", topic="billing", name="invoices", every_ms=5_000, data=1)
+    cluster.nodes[0].ok("/queue/pause", topic="billing", publish=True)
+    cluster.pass_time(6)
+    assert is_refusing()
