@@ -1,6 +1,7 @@
-"""The order of an ordering key while one sweep of a relay is busy, and the other serves new rows."""
+"""The order of an ordering key in a relay, above all while one sweep is busy, and the other serves new rows."""
 
 import threading
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
@@ -104,3 +105,20 @@ def test_job_does_not_wait_for_a_row_that_is_published_unreadable_newer_or_has_t
         wait_until(lambda: "new" in ran, "the new job")
         orm.sql("DELETE FROM {table} WHERE id IN ('unreadable', 'newer')")
     assert ran.index("published") < ran.index("new")
+
+
+@pytest.mark.first_cases(1)
+@pytest.mark.parametrize("kind", [SqlAlchemy], indirect=True)
+def test_jobs_of_a_key_keep_their_order_within_one_tick_of_the_clock(
+    sp: Simpul, orm: Orm, note: Any, ran: list
+) -> None:
+    """Before Python 3.13, a tick lasts 16 ms on Windows. A test may also freeze the time."""
+    keyed = note.options(key="ada")
+    with mock.patch("time.time", return_value=time.time()), sp.running_workers():
+        orm.commit(note.call("started"))
+        wait_until(lambda: not orm.ids(), "the relay's start")
+        with orm.transaction():
+            for number in range(20):
+                orm.outbox.enqueue(orm.session.connection(), keyed.call(number))
+        wait_until(lambda: not orm.ids(), "an empty outbox")
+    assert ran == ["started", *range(20)]
