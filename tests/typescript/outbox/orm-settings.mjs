@@ -57,6 +57,16 @@ test("with Sequelize's prependSearchPath, a tenant's searchPath moves neither th
   assert.deepEqual([await ids(), (await found(job)).state, log.warnings], [[job.id], "ready", []]);
 });
 
+test("with Sequelize's prependSearchPath, backslashes stay text without standard_conforming_strings", async (t) => {
+  const settings = { ...prepend, standardConformingStrings: false };
+  const prepare = "ALTER DATABASE postgres SET standard_conforming_strings = off";
+  const { ran, commitAll, workUntilEmpty } = await shop(t, { library: "Sequelize", settings, prepare });
+  const values = ["C:\\new", "\0\\'"];
+  await commitAll(values, { key: "\\'" });
+  await workUntilEmpty();
+  assert.deepEqual(ran, values);
+});
+
 const LOGGING = {
   Sequelize: (record) => ({ logging: record }),
   Knex: (record) => ({ debug: true, log: { debug: record } }),
