@@ -10,6 +10,7 @@ from opentelemetry import trace
 from opentelemetry.sdk.trace import ReadableSpan, TracerProvider
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
+from opentelemetry.sdk.trace.sampling import ALWAYS_ON, SamplingResult
 from opentelemetry.util._once import Once
 from simpul import AsyncMessage, AsyncSimpul, LockHeld, Simpul, SimpulError, VersionMismatch
 from simpul.queue.publish_span import traced_headers
@@ -188,3 +189,16 @@ def test_message_with_a_subclass_of_str_in_a_header_gets_its_trace_context() -> 
         __slots__ = ()
 
     assert "traceparent" in (traced_headers("orders", {"tenant": Tenant("acme")}) or {})
+
+
+def test_publish_succeeds_if_the_sampler_raises_for_every_span_of_the_client(
+    traced_node: LoopNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def should_sample(context, trace_id, name, kind, *args) -> SamplingResult:
+        if kind is not trace.SpanKind.SERVER:  # the node runs in this process
+            raise KeyError("http.route")
+        return ALWAYS_ON.should_sample(context, trace_id, name, kind, *args)
+
+    monkeypatch.setattr(trace.get_tracer_provider().sampler, "should_sample", should_sample)
+    with Simpul(traced_node.url) as sp:
+        assert not sp.topic("orders").publish(1).duplicate

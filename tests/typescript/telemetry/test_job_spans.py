@@ -90,7 +90,7 @@ def test_spans_of_steps_children_and_bulk_calls(programs: Programs, kind: str) -
     programs.worker(kind, "jobs")
     check_steps_have_a_span_for_each_call_and_none_on_replay(programs)
     check_bulk_call_is_linked_to_a_hundred_publishes(programs)
-    assert programs.enqueue("upsets_the_processor").result(DEADLINE_S) == "done"
+    assert programs.enqueue("upsets_tracing").result(DEADLINE_S) == "done"
     check_children_and_cleanups_at_the_limit_of_headers(programs)
 
 

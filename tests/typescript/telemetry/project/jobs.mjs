@@ -29,7 +29,7 @@ const endings = {
 
 const functions = {
   ends: (how) => endings[how](currentJob()),
-  upsets_the_processor: () => currentJob().step("work", () => "done"),
+  upsets_tracing: () => currentJob().step("work", () => "done"),
   async has_steps() {
     const job = currentJob();
     let calls = 0;

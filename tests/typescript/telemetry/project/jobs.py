@@ -70,7 +70,7 @@ def hangs():
 
 @task
 @as_handler
-def upsets_the_processor():
+def upsets_tracing():
     return (yield job_call("step", "work", str, "done"))
 
 

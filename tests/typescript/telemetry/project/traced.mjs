@@ -18,7 +18,7 @@ const fieldsOf = (span) => ({
 const recorder = {
   onStart(span) {
     record("start", fieldsOf(span));
-    if (span.attributes["messaging.simpul.task"] === "upsets_the_processor") throw new TypeError("no http.route");
+    if (span.attributes["messaging.simpul.task"] === "upsets_tracing") throw new TypeError("no http.route");
   },
   onEnd: (span) => record("end", fieldsOf(span)),
 };

@@ -5,6 +5,7 @@ import os
 from opentelemetry import trace
 from opentelemetry.sdk.trace import SpanProcessor, TracerProvider
 from opentelemetry.sdk.trace.export import BatchSpanProcessor, SimpleSpanProcessor, SpanExporter, SpanExportResult
+from opentelemetry.sdk.trace.sampling import Decision, StaticSampler
 from records import record
 
 
@@ -25,8 +26,15 @@ def fields_of(span):
 class Starts(SpanProcessor):
     def on_start(self, span, parent_context=None):
         record("start", **fields_of(span))
-        if span.attributes.get("messaging.simpul.task") == "upsets_the_processor":
+
+
+class FaultySampler(StaticSampler):
+    """The SDK catches the errors of span processors, but not those of a sampler."""
+
+    def should_sample(self, parent_context, trace_id, name, kind=None, attributes=None, *args, **kwargs):
+        if (attributes or {}).get("messaging.simpul.task") == "upsets_tracing":
             raise KeyError("http.route")
+        return super().should_sample(parent_context, trace_id, name, kind, attributes, *args, **kwargs)
 
 
 class Ends(SpanExporter):
@@ -36,7 +44,7 @@ class Ends(SpanExporter):
         return SpanExportResult.SUCCESS
 
 
-provider = TracerProvider()
+provider = TracerProvider(sampler=FaultySampler(Decision.RECORD_AND_SAMPLE))
 provider.add_span_processor(Starts())
 if os.environ.get("EXPORT") == "batch":
     provider.add_span_processor(BatchSpanProcessor(Ends(), schedule_delay_millis=3_600_000))
