@@ -179,3 +179,10 @@ export function doubleOfAJobNeedsNoEmit(double: Omit<Message, "emit">): Message[
   const injected = (job = currentJob()) => job;
   return [double, stub(), injected(double)];
 }
+
+/** Nodes before 0.16.0 do not send these fields, and a program's doubles do not have them. */
+export function doubleOfAListedTopicNeedsNoPause(
+  double: Omit<Awaited<ReturnType<Simpul["topics"]>>[number], "paused_in" | "paused_out">,
+): ReturnType<Simpul["topics"]> {
+  return Promise.resolve([double]);
+}

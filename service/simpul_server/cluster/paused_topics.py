@@ -18,6 +18,7 @@ class PausedTopic(msgspec.Struct):
     """A topic or a subscription that is paused."""
 
     topic: str
+    """Name of the topic."""
     subscription: str | None
     """Name of the subscription; null for the topic itself."""
     paused_in: bool

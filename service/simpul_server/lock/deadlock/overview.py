@@ -92,7 +92,7 @@ class LockWaits(msgspec.Struct, frozen=True):
     forgotten_ms: int = 0
     """For how many milliseconds locks may still have holders that Redis forgot in a loss of data; 0 if there are
     none."""
-    blocked_locks: list[BlockedLock] = []
+    blocked_locks: list[BlockedLock] | msgspec.UnsetType = msgspec.UNSET
     """Up to 20 locks that the metric `simpul_lock_blocked_seconds` has shown within five minutes, and whose hold still
     lasts, even if nobody waits now. Locks with only standbys are left out."""
 
