@@ -125,6 +125,12 @@ class TestNext:
             assert worker.terminate() == 0
         assert job.result(0)["text"] == "welcome slow in en"
 
+    def test_worker_survives_failing_mails_and_sends_them_later(self, app, sp) -> None:
+        job = enqueue_welcome(sp, "during an outage")
+        with app.start(WORKER):
+            assert job.result(DEADLINE_S)["text"] == "welcome during an outage in en"
+        assert job.status().attempts == 3
+
     def test_tsx_watch_replaces_the_worker_when_a_task_changes(self, app, sp) -> None:
         def greeting() -> str:
             return enqueue_welcome(sp, "ada").result(DEADLINE_S)["text"].split()[0]
@@ -168,6 +174,14 @@ class TestNest:
         with app.start("node dist/main.js", PORT=str(port)):
             wait_until(lambda: is_listening(port), "Nest to listen")
             assert sign_up(sp, port, "sari").result(DEADLINE_S) == "welcome sari"
+
+    def test_application_survives_failing_mails_and_sends_them_later(self, app, sp) -> None:
+        port = free_port()
+        with app.start("node dist/main.js", PORT=str(port)):
+            wait_until(lambda: is_listening(port), "Nest to listen")
+            job = sign_up(sp, port, "during an outage")
+            assert job.result(DEADLINE_S) == "welcome during an outage"
+        assert job.status().attempts == 3
 
     def test_queued_job_runs_without_a_request_and_ends_before_sigterm_closes_its_provider(self, app, sp) -> None:
         job = enqueue_welcome(sp, "slow")

@@ -5,6 +5,7 @@ import { Injectable, Module } from "@nestjs/common";
 @Injectable()
 export class Mailer {
   private isOpen = false;
+  private outageFailuresLeft = 2;
 
   onModuleInit() {
     this.isOpen = true;
@@ -16,6 +17,7 @@ export class Mailer {
   }
 
   async send(to: string) {
+    if (to === "during an outage" && this.outageFailuresLeft-- > 0) throw new Error("the mail server is down");
     if (to === "slow") {
       const terminated = once(process, "SIGTERM");
       console.log("sending slowly");

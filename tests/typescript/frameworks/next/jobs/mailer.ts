@@ -6,7 +6,10 @@ async function visibleCookies() {
   return (await cookies()).toString();
 }
 
+let outageFailuresLeft = 2;
+
 export async function sendMail(to: string, language: string) {
+  if (to === "during an outage" && outageFailuresLeft-- > 0) throw new Error("the mail server is down");
   if (to === "slow") {
     const terminated = once(process, "SIGTERM");
     console.log("sending slowly");
