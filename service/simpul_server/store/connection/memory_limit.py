@@ -59,9 +59,22 @@ class MemoryLimit:
         """The evictor's callback, which runs after each reading of memory use. It is None if nothing is evicted."""
 
     @property
+    def _refuses_new_work(self) -> bool:
+        return self.level is not Level.NORMAL
+
+    @property
+    def _has_room(self) -> bool:
+        """Whether the bytes that were sent since memory use was last read leave room below the limit."""
+        return self.meter.sent_since_poll < self._room
+
+    def refuses(self, refused_from: Level | None) -> bool:
+        """Whether memory use has reached the level from which a write is refused. With None, it is never refused."""
+        return refused_from is not None and self.level >= refused_from
+
+    @property
     def refusal(self) -> SimpulError | None:
         """The error for new work, if that is refused now."""
-        return self._refuse(self.percent_max, self._resumes_percent) if self.level else None
+        return self._refuse(self.percent_max, self._resumes_percent) if self._refuses_new_work else None
 
     @property
     def points_above(self) -> float | None:
@@ -71,7 +84,7 @@ class MemoryLimit:
 
     def take(self, size: int) -> None:
         """Count `size` bytes that Redis will keep, if there is room below the limit. Raises the refusal otherwise."""
-        if self.meter.sent_since_poll >= self._room:
+        if self.meter.sent_since_poll >= self._room:  # `_has_room`, inlined because this is the hot path
             raise self._refuse(self.percent_max, self._resumes_percent)
         self.meter.count(size)
 
@@ -82,20 +95,27 @@ class MemoryLimit:
         """
         if refused_from is not None:
             await self.wait_for_eviction()
-            # At `maxmemory`, a write is not even sent unless `Overdraft` has credit. It would enlarge a buffer in
-            # Redis, and the later release of that buffer would look like freed memory, and renew the credit.
-            if self.level >= refused_from or (self.level is Level.FULL and not self.overdraft.has_credit()):
+            if self.refuses(refused_from) or self._is_full_without_credit():
                 raise self._refuse(self.percent_max, self._resumes_percent)
         self.meter.count(size)
 
+    def _is_full_without_credit(self) -> bool:
+        """Whether Redis is at `maxmemory`, and `Overdraft` has no credit.
+
+        A write is then not even sent. It would enlarge a buffer in Redis, and the later release of that buffer would
+        look like freed memory, and renew the credit.
+        """
+        return self.level is Level.FULL and not self.overdraft.has_credit()
+
     async def wait_for_eviction(self) -> None:
         """Return when there is room below the limit, or `level` says that there is none."""
-        if self.level or self.meter.sent_since_poll < self._room:
+        if self._refuses_new_work or self._has_room:
             return
         with suppress(TimeoutError):
             async with asyncio.timeout(EVICTION_WAIT_S):
-                while not self.level and self.meter.sent_since_poll >= self._room:
-                    if self._room > 0:  # otherwise the evictor is running, and reads the memory use itself
+                while not self._refuses_new_work and not self._has_room:
+                    had_room_at_last_poll = self._room > 0
+                    if had_room_at_last_poll:  # otherwise the evictor is running, and reads the memory use itself
                         self.meter.poll()
                     await self._changed.wait()
                 return
@@ -106,25 +126,27 @@ class MemoryLimit:
         self.meter.update(info)
         self.overdraft.on_poll(self.meter.used - used_before)
         self.eviction.on_poll()
-        self._decide(may_rise=self.on_update is None)
+        has_evictor = self.on_update is not None
+        self._decide(eviction_may_make_room=has_evictor)
         if self.on_update is not None:
             self.on_update()
 
     def give_up_eviction(self) -> None:
         """Record that eviction cannot make room. If memory use is at the limit, new work is refused from now on."""
-        self._decide(may_rise=True)
+        self._decide(eviction_may_make_room=False)
 
-    def _decide(self, *, may_rise: bool) -> None:
-        """Recompute the level, and wake the waiting writes. The level leaves NORMAL only if `may_rise` is set."""
+    def _decide(self, *, eviction_may_make_room: bool) -> None:
+        """Recompute the level, and wake the waiting writes. A refusal begins only if eviction cannot make room."""
         is_at_limit = self.meter.used >= self._limit_bytes()
-        self.level = self._level_at_limit() if is_at_limit and (self.level or may_rise) else Level.NORMAL
+        awaits_eviction = eviction_may_make_room and not self._refuses_new_work
+        self.level = self._level_at_limit() if is_at_limit and not awaits_eviction else Level.NORMAL
         self._room = self._limit_bytes() - self.meter.used
         self.eviction.update_limit(self._limit_bytes())
         self._changed.set()
         self._changed.clear()
 
     def _limit_bytes(self) -> float:
-        percent = self._resumes_percent if self.level else self.percent_max
+        percent = self._resumes_percent if self._refuses_new_work else self.percent_max
         return self.meter.bytes_of(percent) if self.meter.maxmemory else math.inf
 
     def _level_at_limit(self) -> Level:
