@@ -1,1 +1,1 @@
-"""`make bench` and the locust file. docs/performance.md shows what they measure."""
+"""`make bench` and the locust file. README.md in this folder says how to run them."""

@@ -47,7 +47,8 @@ NAMES = (
 )
 COMPARING = ("calls", "cost", "replicas", "sleeps", "start")
 """The measurements that take --against."""
-PAGE = ROOT / "docs" / "performance.md"
+PAGES = (ROOT / "docs" / "performance.md", ROOT / "loadtest" / "README.md")
+"""The pages that --write updates. The tables of a measurement are on at most one of them."""
 
 
 def machine() -> str:
@@ -88,12 +89,10 @@ def rewritten(page: str, name: str, text: str) -> str:
 
 
 def with_tables(page: str, name: str, text: str) -> str:
-    """The page with the new tables of a measurement. Unchanged if it does not show them.
+    """The page with the new tables of a measurement.
 
     The tables name their release and machine if the top of the page names others.
     """
-    if name not in names_on(page):
-        return page
     if f"<!-- bench: machine -->\n{machine()}" not in page:
         text += f"\n{machine()}"
     return rewritten(page, name, text)
@@ -107,23 +106,33 @@ def with_common_machine(page: str) -> str:
     return rewritten(page.replace(ending, "\n<!-- end -->"), "machine", machine())
 
 
+def write(name: str, text: str) -> None:
+    """Replaces the tables of a measurement on the page that shows them, if any does."""
+    for path in PAGES:
+        page = path.read_text()
+        if name in names_on(page):
+            path.write_text(with_common_machine(with_tables(page, name, text)))
+
+
 def parsed() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m loadtest", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME", help=f"{', '.join(NAMES)}; by default all")
     parser.add_argument("--against", metavar="COMMIT|TREE", help=f"compare with its nodes; for {', '.join(COMPARING)}")
     parser.add_argument("--rounds", type=int, help="rounds of each comparison, in place of its own number")
     parser.add_argument("--quick", action="store_true", help="only see that it runs; the figures mean nothing")
-    parser.add_argument("--write", action="store_true", help="update docs/performance.md; by default all of its tables")
+    parser.add_argument(
+        "--write", action="store_true", help="update the tables in docs/performance.md and loadtest/README.md"
+    )
     options = parser.parse_intermixed_args()
     if not options.names:
-        usual = names_on(PAGE.read_text()) if options.write else NAMES
+        usual = [name for path in PAGES for name in names_on(path.read_text())] if options.write else NAMES
         options.names = ["cost"] if options.against else usual
     if unknown := [name for name in options.names if name not in NAMES]:
         parser.error(f"there is no measurement {unknown[0]!r}: choose from {', '.join(NAMES)}")
     if options.against and set(options.names).isdisjoint(COMPARING):
         parser.error(f"only {', '.join(COMPARING)} compare with another tree: name one, or leave --against out")
     if options.write and (options.quick or options.against):
-        parser.error("the page shows full runs of this checkout: --write goes without --quick and --against")
+        parser.error("the pages show full runs of this checkout: --write goes without --quick and --against")
     if options.rounds is not None and options.rounds < 1:
         parser.error("--rounds must be at least 1")
     if sys.platform != "linux":
@@ -142,8 +151,7 @@ def main() -> int:
             text = measured(name, options)
             print(text, flush=True)
             if options.write:
-                page = with_tables(PAGE.read_text(), name, text)
-                PAGE.write_text(with_common_machine(page))
+                write(name, text)
         except Missing as missing:
             print(f"Skipped: {missing}.", flush=True)
         except BenchError as error:

@@ -1,1 +1,1 @@
-"""One module for each table of docs/performance.md. Its `measure(stage)` yields the tables."""
+"""One module for each measurement of `make bench`. Its `measure(stage)` yields the tables."""

@@ -55,5 +55,5 @@ def test_the_indexes_list_every_page_once() -> None:
         for index in map(read_page, ("docs/index.md", "docs/reference/index.md"))
         for link in re.findall(r"^\| \[.+?\]\((.+?)\)", index.text, re.MULTILINE)
     ]
-    unlisted = {page.name for page in PAGES if listed.count(page.path) != 1}
-    assert unlisted == {"README.md", "lua/README.md", "docs/index.md"}
+    unlisted = {page.name for page in PAGES if page.name.startswith("docs/") and listed.count(page.path) != 1}
+    assert unlisted == {"docs/index.md"}

@@ -92,8 +92,9 @@ def page(name: str) -> Page:
 
 
 def all_pages() -> list[Page]:
+    """The manual, and the pages beside the code that get the same checks."""
     names = sorted(str(path.relative_to(ROOT)) for path in (ROOT / "docs").rglob("*.md"))
-    return [page(name) for name in ["README.md", "lua/README.md", *names]]
+    return [page(name) for name in ["README.md", "lua/README.md", "loadtest/README.md", *names]]
 
 
 def steps(block: Block) -> list[Step]:

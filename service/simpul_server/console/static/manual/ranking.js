@@ -12,6 +12,7 @@ const PAGE_WEIGHTS = {
   "internals.md": 0.7,
   "performance.md": 0.7,
   "contributing.md": 0.6,
+  "repository.md": 0.6,
   "CHANGELOG.md": 0.4,
 };
 /** Whoever types an identifier wants its definition. */
