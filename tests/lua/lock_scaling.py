@@ -63,7 +63,7 @@ class Bench:
         ]
         keys = [form.make(self._partition, b"lock", b"") for form in forms if form is not None]
         known = (self._partition, b"lock", NOT_REPEATED, self._cluster, self._fence.encode())
-        return list(self._commands[script].with_plain_keys(*known, keys, items, **mine))
+        return list(self._commands[script].make(*known, keys, items, **mine))
 
     def all(self, calls: Iterable[list[Any]]) -> None:
         pipeline = self.client.pipeline(transaction=False)

@@ -425,10 +425,7 @@ class Runner:
         own = {arg.name for arg in script.args if not arg.repeats} - _ADDED_BY_NODES
         own -= {"keep_ms"} if "outcome" in {key.name for key in script.keys} else set()
         mine = {word: value for word, value in given.items() if word in own}
-        make = commands.with_all_keys if b"\1" in name.encode() else commands.with_plain_keys
-        reply = self._send(script, make(*known, keys, item_values, **mine))
-        if reply[0] == b"topic_keys_wanted":
-            reply = self._send(script, commands.with_all_keys(*known, keys, item_values, **mine))
+        reply = self._send(script, commands.make(*known, keys, item_values, **mine))
         if self._waits and self.claims_at_once and script_name.startswith("lock."):
             self.claim_locks()
         return Reply(reply[0].decode(), reply[1:])
@@ -749,7 +746,7 @@ class Runner:
         values = [item[arg.name] for item in items for arg in script.args if arg.repeats]
         args["fingerprints"] = " ".join(f"{at}:of-{request_id}" for at, request_id in named)
         known = (self.partition, topic.encode(), RequestIdentity(), _CLUSTER, self.fence.encode())
-        reply = self._send(script, kept_commands_of(script, script).with_all_keys(*known, keys, values, **args))
+        reply = self._send(script, kept_commands_of(script, script).make(*known, keys, values, **args))
         return Reply(reply[0].decode(), reply[1:])
 
     def publish_each(self, *messages: Message | str, ids: str = "", **args: Any) -> Reply:

@@ -64,7 +64,7 @@ class Store:
     ) -> list[Any]:
         own = SCRIPTS[script.name]
         where = (place.partition, place.name_in_keys, NOT_REPEATED, ClusterValues(KEYS, 0), FENCE, keys, items)
-        _, _, *rest = commands_of(own, own).with_all_keys(*where, **arguments)
+        _, _, *rest = commands_of(own, own).make(*where, **arguments)
         reply = self.redis.eval(own.source, *rest)
         return reply if isinstance(reply, list) else [b"ok", reply]
 

@@ -67,7 +67,7 @@ class Scenario:
     def _call(self, name: str, identity: RequestIdentity = NOT_REPEATED, **arguments: Any) -> Any:
         script, redis = shipped().scripts[name], self._redis
         known = self._lock.partition, b"r", identity, ClusterValues(redis.keys, 1_000), b"1.set", (), ()
-        command = kept_commands_of(script, script).with_all_keys(*known, **arguments)
+        command = kept_commands_of(script, script).make(*known, **arguments)
         (_, answer), *published = redis.valkey.exchange(self, hiredis.pack_command(command))
         reader = hiredis.Reader()
         reader.feed(answer)

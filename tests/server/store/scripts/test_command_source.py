@@ -21,7 +21,7 @@ WITH_TIME_BOUND = [
 def test_time_bound_is_sent_without_a_request_id_when_a_new_argument_follows_it(name):
     own = shipped().scripts[name]
     newer = replace(own, args=(*own.args, Argument("added", "a new option", repeats=False, default="")))
-    make_command = commands_of(own, newer).with_all_keys
+    make_command = commands_of(own, newer).make
     given = dict.fromkeys(inspect.getfullargspec(make_command).kwonlyargs, b"")
     keys = Keys("test")
     cluster = ClusterValues(keys, keep_ms=1000, latest_ms=lambda _: LATEST_MS)

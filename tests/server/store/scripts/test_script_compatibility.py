@@ -40,13 +40,10 @@ def sent(
     place: Place = PLACE,
     keys: Sequence[bytes] = (),
     items: Sequence[Any] = (),
-    *,
-    plain: bool = False,
     **arguments: Any,
 ) -> tuple[list[bytes], list[Any]]:
     """Keys and arguments, each without the fence."""
-    commands = commands_of(own, active)
-    make = commands.with_plain_keys if plain else commands.with_all_keys
+    make = commands_of(own, active).make
     known = (place.partition, place.name_in_keys, NOT_REPEATED, ClusterValues(KEYS, 1), b"1.set")
     name, sha, count, *rest = make(*known, keys, items, **arguments)
     assert (name, sha, rest[0], rest[count]) == ("EVALSHA", "sha", FENCE, b"1.set")
@@ -90,10 +87,9 @@ def test_a_key_that_this_release_does_not_know_cannot_be_made_up() -> None:
         commands_of(PUT, script("fence outcome colours hold", "fence value ttl_ms"))
 
 
-def test_keys_that_only_some_topics_need_are_left_out_when_asked_to() -> None:
+def test_optional_keys_are_sent_but_shared_payloads_only_for_a_subscription() -> None:
     own = script("fence ready urgent? shared?", "fence")
     one = PLACE.partition
-    assert sent(own, own, plain=True) == ([one.ready + b"k"], [])
     assert sent(own, own) == ([one.ready + b"k", one.urgent + b"k"], [])
     subscription = Place(one, b"k\1s")
     assert sent(own, own, subscription) == ([one.ready + b"k\1s", one.urgent + b"k\1s", one.shared + b"k"], [])
