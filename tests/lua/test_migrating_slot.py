@@ -12,7 +12,7 @@ from simpul_server.store.scripts.migrating_slots import for_redis_cluster, takes
 from simpul_server.store.topology.cluster_map import slot_of
 from tests.harness.redis.redis_servers import FLAVOURS, RedisCluster, ask, redis_cluster
 from tests.lua import every_script as every
-from tests.lua.runner import _KEYS, COUNTER_BITS, GENERATION, Runner
+from tests.lua.runner import COUNTER_BITS, GENERATION, KEYS, Runner
 
 pytestmark = pytest.mark.slow
 
@@ -21,7 +21,7 @@ class MigratingRunner(Runner):
     """Sends each call into the migrating slot. A call that Redis refuses is repeated in the stable slot."""
 
     def __init__(self, redis: RedisCluster, *, is_guarded: bool = True) -> None:
-        source = redis.owner_of(_KEYS.partitions[7])
+        source = redis.owner_of(KEYS.partitions[7])
         self._target = redis.id_of(next(server for server in redis.primaries if server is not source))
         self._is_guarded = is_guarded
         ask(source, "FLUSHALL")
