@@ -22,7 +22,7 @@ UPGRADE = "docs/operate/upgrade.md"
 
 def required(config: pytest.Config, option: str) -> str:
     if not config.getoption(option) or not os.environ.get("KUBECONFIG"):
-        pytest.exit(f"Set KUBECONFIG, and give {option} in ARGS: docs/contributing.md#kubernetes-with-real-pods", 2)
+        pytest.exit(f"Set KUBECONFIG, and give {option} in ARGS: tests/README.md#kubernetes-with-real-pods", 2)
     return config.getoption(option)
 
 

@@ -107,7 +107,7 @@ def fill(command: str, known: Mapping[str, str]) -> str:
 
 
 def matches(shown: str, printed: str, known: dict[str, str]) -> bool:
-    """Whether the page shows what was printed; `docs/contributing.md` has the rules. Adds new `<name>`s to `known`."""
+    """Whether the page shows what was printed; `tests/README.md` has the rules. Adds new `<name>`s to `known`."""
     if printed.lstrip().startswith(("{", "[")):
         # JSON is wrapped on the page for reading.
         shown, printed = (re.sub(r"\s+", "", text) for text in (shown, printed))

@@ -110,7 +110,7 @@ def _marks_of(page: Page) -> list[pytest.MarkDecorator]:
 )
 def test_the_examples_of_a_page_do_what_it_shows(page: Page, stage: Stage) -> None:
     if _lacks_redis_cli(page):
-        pytest.skip("no redis-cli on this machine (see docs/contributing.md)")
+        pytest.skip("no redis-cli on this machine (see tests/README.md)")
     stage.sweep()
     shell = Shell(stage.folder, stage.env)
     known: dict[str, str] = {}

@@ -19,7 +19,7 @@ SOURCES = ("service", "client/simpul", "lua", "docker")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "page",
-    [*PAGES, *map(read_page, ("client/README.md", "client/js/README.md", "tests/README.md", "CHANGELOG.md"))],
+    [*PAGES, *map(read_page, ("client/README.md", "client/js/README.md", "CHANGELOG.md"))],
     ids=lambda one: one.name,
 )
 def test_every_relative_link_leads_somewhere(page: Page) -> None:

@@ -11,7 +11,7 @@ from tests.harness.support import START_MOST_S, cluster, redis_server
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not shutil.which("redis-cli"), reason="no redis-cli on this machine (see docs/contributing.md)")
+@pytest.mark.skipif(not shutil.which("redis-cli"), reason="no redis-cli on this machine (see tests/README.md)")
 def test_lua_debugger_steps_through_an_acquire_and_rolls_it_back(tmp_path):
     (example,) = (block.text for block in page("docs/operate/debug.md").blocks if "--ldb" in block.text)
     prepare, debug, first_line, _, last_line = example.strip().splitlines()

@@ -61,8 +61,6 @@ OTHER_WORDS = {
     *("wait_condition", "register_scripts", "disable_existing_loggers"),
     # names in asyncio, and a library that patches it
     *("run_until_complete", "nest_asyncio"),
-    # names in the tests
-    *("asyncio_internals", "in_ci", "wait_until_serving"),
     # names in kombu
     "auto_delete",
     "get_nowait",
@@ -83,8 +81,7 @@ OTHER_WORDS = {
     "TOPIC_KEYS_WANTED",
     # options of the integrations, and error codes of the TypeScript client
     *("evict_without_timeout", "table_name", "signal_timeout", "job_suspended"),
-    # fixtures of the tests
-    *("DEADLINE_S", "shared_cluster", "shared_loop_node", "needs_memory"),
+    "needs_memory",  # an argument of Script
     # variables of the client, and its setting for pytest
     *("SIMPUL_KEY", "SIMPUL_KEY_FILE", "SIMPUL_TEST_URL", "SIMPUL_URL", "SIMPUL_MOVABLE_TIME", "simpul_real"),
     "SIMPUL_ONLY_WITH_FIXTURE",
@@ -286,6 +283,9 @@ def test_every_name_in_backticks_exists(one: Page, known: set[str]) -> None:
     if one.name == "docs/operate/kubernetes.md":
         templates = (ROOT / "docker/helm/simpul/templates").glob("*.*")
         known = known | {word for path in templates for word in re.findall(r"\w+", path.read_text())}
+    if one.name == "tests/README.md":
+        sources = (path.read_text(encoding="utf-8") for path in (ROOT / "tests").rglob("*.py"))
+        known = known | {word for source in sources for word in re.findall(r"\w+", source)}
     if one.name == "docs/reference/data.md":
         lower -= {word for path in sources_dir().rglob("*.lua") for word in re.findall(r"\w+", path.read_text())}
     assert lower - known == set()

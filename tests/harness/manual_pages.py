@@ -9,6 +9,7 @@ from tests.harness.support import ROOT
 
 NOT_RUN = "not-run:"
 
+_BESIDE_THE_CODE = ("README.md", "CONTRIBUTING.md", "lua/README.md", "loadtest/README.md", "tests/README.md")
 _FENCE = re.compile(r"^( *)```([^\n`]*)\n(.*?)^\1```$", re.DOTALL | re.MULTILINE)
 _HEADING = re.compile(r"^#{1,6} +(.+)$", re.MULTILINE)
 _LINK = re.compile(r"(?<!!)\[[^\]]*\]\(([^)\s]+)\)")
@@ -94,7 +95,7 @@ def page(name: str) -> Page:
 def all_pages() -> list[Page]:
     """The manual, and the pages beside the code that get the same checks."""
     names = sorted(str(path.relative_to(ROOT)) for path in (ROOT / "docs").rglob("*.md"))
-    return [page(name) for name in ["README.md", "lua/README.md", "loadtest/README.md", *names]]
+    return [page(name) for name in [*_BESIDE_THE_CODE, *names]]
 
 
 def steps(block: Block) -> list[Step]:

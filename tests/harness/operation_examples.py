@@ -1,6 +1,6 @@
 """Makes the example of an `@operation` succeed on a node, so that tests need no table of requests.
 
-The examples share a few names, for which `prepare` creates the data. docs/contributing.md lists those names.
+The examples share a few names, for which `prepare` creates the data. CONTRIBUTING.md lists those names.
 """
 
 from collections.abc import Mapping
@@ -19,7 +19,7 @@ HOUR_MS = 3_600_000
 NAME_FIELDS = ("resource", "topic", "key")
 """The fields of a request that name its lock, topic or cache key."""
 REMEDY = (
-    "Let the operation's first example use the names that docs/contributing.md lists under 'Example data', "
+    "Let the operation's first example use the names that CONTRIBUTING.md lists under 'Example data', "
     "or create its data in tests/harness/operation_examples.py"
 )
 

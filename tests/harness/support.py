@@ -187,7 +187,7 @@ def require(flavour: str) -> str:
     """The path of its program. Without it the test is skipped."""
     binary = server_binaries().get(flavour)
     if binary is None:
-        pytest.skip(f"no {flavour} server on this machine: see docs/contributing.md")
+        pytest.skip(f"no {flavour} server on this machine: see tests/README.md")
     return binary
 
 

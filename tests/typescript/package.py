@@ -36,7 +36,7 @@ def has_node() -> bool:
 def built() -> Path:
     """The folder of the package, whose build is up to date. Without Node the test is skipped."""
     if not has_node():
-        pytest.skip("no Node 20 with npm on this machine: see docs/contributing.md")
+        pytest.skip("no Node 20 with npm on this machine: see tests/README.md")
     with (SOURCES / "package.json").open() as one_at_a_time:
         fcntl.flock(one_at_a_time, fcntl.LOCK_EX)
         run("make", "js", cwd=ROOT, env={**os.environ, "MAKEFLAGS": ""})

@@ -76,7 +76,7 @@ def test_the_exported_types_describe_the_values(folder: Path) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(not shutil.which("bun"), reason="no Bun on this machine: see docs/contributing.md")
+@pytest.mark.skipif(not shutil.which("bun"), reason="no Bun on this machine: see tests/README.md")
 @pytest.mark.parametrize("environment", ["env", "tls_env"])
 @pytest.mark.first_cases(1)
 def test_a_worker_runs_a_durable_job_under_bun(environment: str, folder: Path, request: pytest.FixtureRequest) -> None:

@@ -48,7 +48,7 @@ def patient(starter: _Starter) -> _Starter:
 
 def require_slow(action: str) -> None:
     if _running_quick_test:
-        pytest.fail(f"{_running_quick_test} {action}, so it needs @pytest.mark.slow: see docs/contributing.md")
+        pytest.fail(f"{_running_quick_test} {action}, so it needs @pytest.mark.slow: see tests/README.md")
 
 
 def is_smoke_test(item: pytest.Item) -> bool:

@@ -109,7 +109,7 @@ console.log(await job.result().catch(({ error }) => error));
 await exitNormally();
 """
 
-needs_bun = pytest.mark.skipif(not shutil.which("bun"), reason="no Bun on this machine: see docs/contributing.md")
+needs_bun = pytest.mark.skipif(not shutil.which("bun"), reason="no Bun on this machine: see tests/README.md")
 
 
 @pytest.mark.parametrize("program", REJECTIONS)

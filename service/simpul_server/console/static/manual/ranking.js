@@ -11,7 +11,6 @@ const PAGE_WEIGHTS = {
   operate: 1.3,
   "internals.md": 0.7,
   "performance.md": 0.7,
-  "contributing.md": 0.6,
   "repository.md": 0.6,
   "CHANGELOG.md": 0.4,
 };
