@@ -284,7 +284,7 @@ def test_every_name_in_backticks_exists(one: Page, known: set[str]) -> None:
         templates = (ROOT / "docker/helm/simpul/templates").glob("*.*")
         known = known | {word for path in templates for word in re.findall(r"\w+", path.read_text())}
     if one.name == "tests/README.md":
-        sources = (path.read_text(encoding="utf-8") for path in (ROOT / "tests").rglob("*.py"))
+        sources = (f"{path} {path.read_text(encoding='utf-8')}" for path in (ROOT / "tests").rglob("*.py"))
         known = known | {word for source in sources for word in re.findall(r"\w+", source)}
     if one.name == "docs/reference/data.md":
         lower -= {word for path in sources_dir().rglob("*.lua") for word in re.findall(r"\w+", path.read_text())}
