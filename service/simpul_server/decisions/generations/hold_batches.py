@@ -6,7 +6,7 @@ from simpul_server.decisions.recovery.leases import KnownHold
 from simpul_server.keys import Partition
 
 BATCH_HOLDS = 200
-"""How many holds one call restores."""
+"""How many holds one call restores. It bounds the time of fence.restore_hold, which accepts no more than 200."""
 
 
 def batch_keys(partition: Partition, holds: Iterable[KnownHold]) -> list[bytes]:

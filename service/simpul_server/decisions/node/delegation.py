@@ -21,9 +21,11 @@ _STEPS_MS = (60_000, 10 * 60_000, 60 * 60_000, LEASE_MS_MAX)
 """The lengths that are announced. There are only a few, because each announcement is a decision of the cluster. Longer
 ones also make the quarantine longer if the node fails."""
 LEADERLESS_START_S = 5.0
-"""How long a starting node that knows no leader stays unready. Afterwards it serves the requests that need none."""
+"""How long a starting node that knows no leader stays unready, so that /readyz returns 503. Afterwards it serves the
+requests that need no leader, those of queues and caches."""
 START_WITH_LEADER_S = 30.0
-"""The same for a node that follows a leader. Its first delegation needs a write to its disk, which may be slow."""
+"""The same for a node that follows a leader. Its first delegation needs a write to its disk, which may be slow. With
+less, a restarted node with a slow disk would get traffic while it refuses locks."""
 GRANT_GRACE_S = 2.0
 """How long an announcement is kept after a request has waited for it. Its lease is recorded only when Redis replies."""
 _ANNOUNCED_AT_MOST = 2

@@ -15,7 +15,8 @@ from simpul_server.runtime.clock import steady_s
 
 PATH = "/raft/known-holds"
 DEADLINE_S = 0.5
-"""How many seconds the leader waits for each stage of connecting, and for each page."""
+"""How many seconds the leader waits for each stage of connecting, and for each page. With less, a slow node counts
+as missing. With more, a silent node keeps partitions closed for longer."""
 PAGE_HOLDS = 2_000
 PAGE_BYTES_MAX = 4 << 20
 
