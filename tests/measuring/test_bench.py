@@ -1,4 +1,4 @@
-"""`make bench`: the measurements that can do without peers run in their quick form, and the page names each."""
+"""`make bench`: the measurements that can do without peers run in their quick form."""
 
 import re
 import shutil
@@ -7,7 +7,6 @@ import sys
 
 import pytest
 
-from loadtest.__main__ import NAMES, PAGE, machine, names_on, rewritten, with_common_machine, with_tables
 from loadtest.rounds import in_turns, ratio
 from tests.harness.support import ROOT
 
@@ -70,41 +69,6 @@ def test_it_says_what_is_wrong_with_its_arguments(argument: str, said: str) -> N
     ran = bench(argument)
     assert ran.returncode != 0
     assert said in ran.stderr
-
-
-def test_a_run_replaces_its_own_table_in_the_page_and_nothing_else() -> None:
-    page = PAGE.read_text()
-    for name in ("machine", *names_on(page)):
-        before, _, after = rewritten(page, name, "NEW TABLE").partition("NEW TABLE\n")
-        assert page.startswith(before)
-        assert page.endswith(after)
-        assert "<!--" not in page[len(before) : -len(after)]
-
-
-def test_the_page_shows_or_lists_each_measurement() -> None:
-    page = PAGE.read_text()
-    shown = re.findall(r"<!-- bench: (\w+) -->", page)
-    listed = re.findall(
-        r'^\| (?:<a id="[\w-]+"></a>)?`(\w+)` \|', page.partition("## Other measurements")[2], re.MULTILINE
-    )
-    assert sorted(shown + listed) == sorted(["machine", *NAMES])
-
-
-def test_a_measurement_without_a_table_leaves_the_page_unchanged() -> None:
-    page = "<!-- bench: machine -->\nanother machine\n<!-- end -->\n<!-- bench: sizes -->\nold\n<!-- end -->\n"
-    assert with_tables(page, "cost", "new") == page
-
-
-def test_each_table_stays_attributed_to_the_machine_that_measured_it() -> None:
-    def page_of(**texts: str) -> str:
-        return "".join(f"<!-- bench: {name} -->\n{text}\n<!-- end -->\n" for name, text in texts.items())
-
-    page = page_of(machine="another machine", sizes="old", jobs="old")
-    page = with_common_machine(with_tables(page, "sizes", "new"))
-    assert page == page_of(machine="another machine", sizes=f"new\n{machine()}", jobs="old")
-    for _ in range(2):
-        page = with_common_machine(with_tables(page, "jobs", "new"))
-        assert page == page_of(machine=machine(), sizes="new", jobs="new")
 
 
 def test_a_machine_that_slows_down_favours_no_side() -> None:
