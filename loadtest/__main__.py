@@ -23,6 +23,7 @@ NAMES = (
     "peers",
     "node",
     "counters",
+    "rate_limits",
     "jobs",
     "bulk",
     "steps",
@@ -45,7 +46,7 @@ NAMES = (
     "cost",
     "middleware",
 )
-COMPARING = ("calls", "cost", "replicas", "sleeps", "start")
+COMPARING = ("calls", "cost", "rate_limits", "replicas", "sleeps", "start")
 """The measurements that take --against."""
 PAGES = (ROOT / "docs" / "performance.md", ROOT / "loadtest" / "README.md")
 """The pages that --write updates. The tables of a measurement are on at most one of them."""
