@@ -1,11 +1,11 @@
 """How a leader changes the members: one at a time, by an entry of the log (thesis §4.1, §4.2).
 
 A node joins as a learner without a vote, and becomes a voter once it has the log. A removed member gets no more of the
-log, and cannot disturb members in contact with a leader (Election.is_disruptive).
+log, and cannot disturb members in contact with a leader (ElectionRules.is_disruptive).
 """
 
 from simpul_server.raft.errors import ChangeRefused, NotLeader, Obstacle, Transferring, UnknownMember
-from simpul_server.raft.leader import Leader
+from simpul_server.raft.leader import LeaderRules
 from simpul_server.raft.members import Members
 from simpul_server.raft.messages import EntryKind, NodeId
 from simpul_server.raft.quorum import majority
@@ -15,9 +15,9 @@ RESPONSIVE_HEARTBEATS = 2
 """A member that was silent for longer does not count towards the majority for a change."""
 
 
-class Changes(Leader):
-    """Changes of the members. Each returns the place of its entry in the log. It takes effect at once, but is certain
-    only once the entry is committed.
+class MembershipRules(LeaderRules):
+    """The rules for changes of the members. Each change returns the place of its entry in the log. It takes effect at
+    once, but is certain only once the entry is committed.
 
     All raise NotLeader, Transferring or ChangeRefused. Then nothing was changed.
     """

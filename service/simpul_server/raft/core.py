@@ -9,6 +9,23 @@ from one place:
 
 After any exception other than `Refused`, the member must stop. There is one exception to this: `step` raises
 InvariantBroken for a message that contradicts this member's log. The log is then unchanged.
+
+A member is one `Raft` object for as long as it runs. Its role is the variable `role`, and not its class. Because all
+roles work on the same variables, the object is built from a chain of seven classes, each of which inherits from the one
+above it:
+
+    MemberState      state.py     the variables, the change to a follower, and which messages wait for the disk
+    ReadRules        reads.py     linearizable reads, on the leader and forwarded to it
+    LeaderRules      leader.py    replication, commits, heartbeats and the transfer of leadership
+    MembershipRules  changes.py   adding, promoting, demoting, moving and removing members
+    ElectionRules    election.py  campaigns and votes
+    FollowerRules    follower.py  accepting a leader's entries, heartbeats and snapshots
+    Raft             core.py      passing each input to its rule, and collecting the output
+
+Here, inheritance means "may call", and not "is a kind of". A class calls only its own methods and those above it: a
+follower that is told to take over starts an election, and a candidate that wins calls `become_leader`. The exception
+is `drop_reads`, which `MemberState` calls and `ReadRules` overrides. Only `Raft` is instantiated. Every safety rule is
+a separate method.
 """
 
 from collections.abc import Callable
@@ -17,7 +34,7 @@ from typing import Any
 
 from simpul_server.raft.config import Config
 from simpul_server.raft.events import Why
-from simpul_server.raft.follower import Follower
+from simpul_server.raft.follower import FollowerRules
 from simpul_server.raft.messages import (
     AppendReply,
     AppendRequest,
@@ -39,7 +56,7 @@ from simpul_server.raft.ready import ApplyAck, PeerState, Ready, Role, SoftState
 from simpul_server.raft.state import Outbox, Stored
 
 
-class Raft(Follower):
+class Raft(FollowerRules):
     """One member. All inputs come through the methods of this class and `propose`, `read_index`, `transfer_leadership`,
     `add_learner`, `promote`, `demote`, `remove`, `report_unreachable`, `report_snapshot`, `report_disk_replaced`."""
 

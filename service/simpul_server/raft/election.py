@@ -2,7 +2,7 @@
 §9.6).
 """
 
-from simpul_server.raft.changes import Changes
+from simpul_server.raft.changes import MembershipRules
 from simpul_server.raft.events import StartedElection, StartedPreVote, Why
 from simpul_server.raft.messages import (
     AppendReply,
@@ -21,7 +21,7 @@ from simpul_server.raft.state import Cause
 REPLIES = (PreVoteReply, VoteReply, AppendReply, HeartbeatReply)
 
 
-class Election(Changes):
+class ElectionRules(MembershipRules):
     """The rules for candidates and voters."""
 
     # Candidates

@@ -1,6 +1,6 @@
 """What a follower does (§5.3, §7): it follows the leader of its term, and notifies a deposed leader of the new term."""
 
-from simpul_server.raft.election import Election
+from simpul_server.raft.election import ElectionRules
 from simpul_server.raft.events import SnapshotReceived, Why
 from simpul_server.raft.messages import (
     AppendReply,
@@ -21,7 +21,7 @@ from simpul_server.raft.ready import Role
 from simpul_server.raft.state import Cause
 
 
-class Follower(Election):
+class FollowerRules(ElectionRules):
     """The rules for followers."""
 
     def follow(self, leader: NodeId) -> None:

@@ -18,11 +18,11 @@ from simpul_server.raft.messages import (
 )
 from simpul_server.raft.progress import Mode, Progress
 from simpul_server.raft.quorum import agreed_index, majority
-from simpul_server.raft.reads import Reads
+from simpul_server.raft.reads import ReadRules
 from simpul_server.raft.ready import Proposed, Role
 
 
-class Leader(Reads):
+class LeaderRules(ReadRules):
     """The rules for leaders. While this member leads, `peers` has a Progress for every other member, including
     learners.
     """

@@ -13,7 +13,7 @@ from simpul_server.raft.errors import BacklogFull, NotLeader
 from simpul_server.raft.messages import NodeId, ReadReply, ReadRequest
 from simpul_server.raft.quorum import agreed_index
 from simpul_server.raft.ready import ReadState, Role
-from simpul_server.raft.state import State, Stored
+from simpul_server.raft.state import MemberState, Stored
 
 
 class PendingRead(NamedTuple):
@@ -25,9 +25,9 @@ class PendingRead(NamedTuple):
     round: int
 
 
-class Reads(State):
-    """The reads in flight, in three states: postponed (no entry of this term is committed yet), pending (not confirmed
-    yet), and forwarded.
+class ReadRules(MemberState):
+    """The rules for reads. A read in flight is in one of three states: postponed (no entry of this term is committed
+    yet), pending (not confirmed yet), or forwarded.
     """
 
     def __init__(self, config: Config, random: Random, stored: Stored) -> None:

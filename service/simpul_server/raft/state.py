@@ -1,7 +1,6 @@
 """The variables of one member (figure 2), its changes of role, and the conditions for sending a message.
 
-`Raft` is built in layers. Each is a file with rules that use the layers before it: State -> Reads -> Leader -> Changes
--> Election -> Follower -> Raft. Every safety rule is a separate method.
+`MemberState` begins the chain of classes that form a member. core.py explains that chain.
 """
 
 from collections import deque
@@ -61,7 +60,7 @@ class Outbox:
         return bool(self.messages or self.read_states or self.reads_lost or self.events)
 
 
-class State:
+class MemberState:
     """Persistent and volatile variables of a member, and the transitions between roles."""
 
     def __init__(self, config: Config, random: Random, stored: Stored) -> None:
@@ -182,7 +181,7 @@ class State:
             self.emit(FollowsLeader(self.term, leader))
 
     def drop_reads(self) -> None:
-        """Gives up all reads. The layer that implements reads overrides this."""
+        """Gives up all reads. `ReadRules` overrides this."""
 
     # Messages
 
