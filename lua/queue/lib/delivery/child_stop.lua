@@ -22,6 +22,8 @@ end
 -- It passes the flags on to its own children through a wind-down. The marks in its job record ensure that this happens only once.
 function ChildStop.stop(queue, id, undoes, supersedes)
   local state, job = Children.state_of_child(queue, id)
+  local is_done_without_children = state == "done" and not job.children
+  local may_be_redriven = state == "dead" or job.children -- the child itself, or a descendant
   if state == "unfinished" then
     mark_child_stopped(queue, id, job, undoes)
     if not job.is_cancelled then
@@ -31,13 +33,14 @@ function ChildStop.stop(queue, id, undoes, supersedes)
     -- The child's record is gone, but its wind-down may remain. If that lacks one of the flags, it restarts with the same
     -- children.
     local wind_down = WindDown.read(queue, id)
-    if wind_down and (not wind_down.undoes or supersedes and not wind_down.supersedes) then
+    local lacks_flag = wind_down and (not wind_down.undoes or supersedes and not wind_down.supersedes)
+    if lacks_flag then
       WindDown.begin(queue, id, {}, true, supersedes)
     end
-  elseif supersedes and not job.is_superseded and (state ~= "done" or job.children) then
+  elseif supersedes and not job.is_superseded and not is_done_without_children then
     mark_child_stopped(queue, id, job, undoes, true)
     Redrive.supersede_run(queue, id, job, ReadBudget.count_read(queue, (Journal.read(queue.messages, id))))
-  elseif undoes and not job.is_undone and (state == "dead" or job.children) then
+  elseif undoes and not job.is_undone and may_be_redriven then
     mark_child_stopped(queue, id, job, undoes)
     local journal = ReadBudget.count_read(queue, (Journal.read(queue.messages, id)))
     WindDown.begin(queue, id, WindDown.groups_in(queue, journal), true)

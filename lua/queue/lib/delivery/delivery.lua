@@ -22,12 +22,13 @@ local delivery_offset, generation_offset = 1, 2
 local acks_per_command = 250
 
 -- The general path of Delivery.acknowledge. It works in chunks, because one command for many messages is cheaper than one each.
-local function acknowledge_many(queue, receipts, first, current_generation, codes, end_acked, deletes_records)
+local function acknowledge_many(queue, receipts, first, current_generation, codes, end_acked, ends_jobs)
+  local deletes_records = not ends_jobs
   if end_acked then -- rare
     Memory.ignore_maxmemory(queue.messages)
   end
   local count = math.ceil((#receipts - first + 1) / Delivery.stride)
-  if not deletes_records and count > Limits.jobs_at_once_max then
+  if ends_jobs and count > Limits.jobs_at_once_max then
     count = Limits.jobs_at_once_max
   end
   local is_acked = {}
@@ -89,11 +90,13 @@ end
 -- messages get no code. It stops when the read budget is spent, or after jobs_at_once_max messages in a queue with jobs. In such
 -- a queue `end_acked` deletes the records, because a finished job may have to be kept.
 function Delivery.acknowledge(queue, receipts, first, current_generation, codes, end_acked)
-  local deletes_records = not (end_acked and queue.config.has_jobs)
-  if #receipts ~= first + generation_offset then -- rare
-    return acknowledge_many(queue, receipts, first, current_generation, codes, end_acked, deletes_records)
+  local ends_jobs = end_acked and queue.config.has_jobs
+  local has_one_receipt = #receipts - first + 1 == Delivery.stride
+  if not has_one_receipt then -- rare
+    return acknowledge_many(queue, receipts, first, current_generation, codes, end_acked, ends_jobs)
   end
   -- The fast path for a single message.
+  local deletes_records = not ends_jobs
   local id = receipts[first]
   local field = Record.delivery_field .. id
   local delivered = redis.call("HGET", queue.messages, field)
@@ -121,7 +124,8 @@ function Delivery.ack_ender(queue, packed_results)
   local results = packed_results ~= "" and cmsgpack.unpack(packed_results)
   return function(id, delivered, number)
     local _, expires_at, key = Record.attributes_of_delivery(delivered or "")
-    Ending.end_message(queue, id, "done", key, results and results[number], expires_at, not queue.config.has_jobs)
+    local is_deleted_by_ack = not queue.config.has_jobs
+    Ending.end_message(queue, id, "done", key, results and results[number], expires_at, is_deleted_by_ack)
     return ReadBudget.has_room(queue)
   end
 end

@@ -14,7 +14,8 @@ local EachRequest = {}
 -- `fingerprints` has `number:fingerprint` for each request with a request id. Their Redis keys begin at position `at` of `keys`.
 function EachRequest.open(fence_key, fence, queue, fingerprints, keys, at)
   -- The Redis key `shared` is always sent, but only a subscription uses it. The separator in `ready` identifies a subscription.
-  queue.shared = string.find(queue.ready, Queue.subscription_separator, 1, true) and queue.shared
+  local is_subscription = string.find(queue.ready, Queue.subscription_separator, 1, true)
+  queue.shared = is_subscription and queue.shared
   local _, refusal = Queue.open(fence_key, fence, queue)
   if refusal then
     return refusal
@@ -22,8 +23,9 @@ function EachRequest.open(fence_key, fence, queue, fingerprints, keys, at)
   local outcomes, is_seen = {}, {}
   for number, fingerprint in string.gmatch(fingerprints, "(%d+):(%S+)") do
     local key = keys[at]
-    -- This request is a retry, either of another request in this call or of an earlier one. The call then serves no request.
-    if is_seen[key] or redis.call("EXISTS", key) == 1 then
+    -- A retry repeats either another request in this call or an earlier one. The call then serves no request.
+    local is_retry = is_seen[key] or redis.call("EXISTS", key) == 1
+    if is_retry then
       return { OK }
     end
     outcomes[number + 0] = { key = key, fingerprint = fingerprint }

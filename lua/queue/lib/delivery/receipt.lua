@@ -27,14 +27,16 @@ end
 --   visible_at            when that delivery's visibility timeout ends, or false if the message is not in flight
 --   delivery, generation  the parts of the receipt. Both are empty if the caller names the message only by its id
 function Receipt.check(queue, id, latest, visible_at, delivery, generation, current_generation)
-  if not visible_at and redis.call("HEXISTS", queue.messages, Record.result_field .. id) == 1 then
+  local is_finished_job = not visible_at and redis.call("HEXISTS", queue.messages, Record.result_field .. id) == 1
+  if is_finished_job then
     return ALREADY_ACKED
   end
-  if delivery ~= "" and visible_at and not latest then
+  local has_receipt = delivery ~= ""
+  if has_receipt and visible_at and not latest then
     -- Redis has lost the delivery record, so the delivery in flight may be a different one.
     return RECEIPT_SUPERSEDED
   end
-  if delivery ~= "" and latest then
+  if has_receipt and latest then
     -- A receipt of the current generation was issued after the last loss of data, so its attempt and time identify it.
     local is_latest, has_its_time = Record.is_delivery(latest, delivery, generation ~= current_generation and generation)
     if not is_latest then

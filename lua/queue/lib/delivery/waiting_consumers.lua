@@ -31,7 +31,8 @@ function WaitingConsumers.may_take_head(waiting_consumers, urgent, removed, cons
   if consumer_id == "" then
     return redis.call("EXISTS", waiting_consumers, urgent, removed) == 0
   end
-  return (redis.call("ZSCORE", waiting_consumers, consumer_id) or 0) + now_ms < 0 and redis.call("EXISTS", urgent, removed) == 0
+  local was_woken = (redis.call("ZSCORE", waiting_consumers, consumer_id) or 0) + now_ms < 0
+  return was_woken and redis.call("EXISTS", urgent, removed) == 0
 end
 
 -- Makes the partition owner process the queue when the rate limit permits the next delivery. No publish or ack need happen at
@@ -56,7 +57,8 @@ function WaitingConsumers.wake(queue)
       break
     end
     local session = string.match(first, session_pattern)
-    if tonumber(redis.call("ZSCORE", queue.sessions, session) or 0) <= now_ms then
+    local has_session_expired = tonumber(redis.call("ZSCORE", queue.sessions, session) or 0) <= now_ms
+    if has_session_expired then
       redis.call("ZREM", queue.waiting_consumers, first)
       skipped = skipped + 1
     else
@@ -90,10 +92,11 @@ function WaitingConsumers.settle(queue, consumer_id, session_ms, has_taken)
   redis.call("ZADD", queue.sessions, queue.now_ms + session_ms, string.match(consumer_id, session_pattern))
   redis.call("PEXPIRE", queue.sessions, session_ms)
   local score = tonumber(redis.call("ZSCORE", queue.waiting_consumers, consumer_id) or 0)
-  if score < 0 then
+  local was_woken, is_joining = score < 0, score == 0
+  if was_woken then
     local first = redis.call("ZRANGEBYSCORE", queue.waiting_consumers, 1, "+inf", "WITHSCORES", "LIMIT", 0, 1)[2]
     redis.call("ZADD", queue.waiting_consumers, (first or middle_position + 1) - 1, consumer_id)
-  elseif score == 0 then
+  elseif is_joining then
     local last = redis.call("ZREVRANGEBYSCORE", queue.waiting_consumers, "+inf", 1, "WITHSCORES", "LIMIT", 0, 1)[2]
     redis.call("ZADD", queue.waiting_consumers, (last or middle_position) + 1, consumer_id)
   end
