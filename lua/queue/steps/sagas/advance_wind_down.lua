@@ -16,6 +16,8 @@
 -- A wind-down cancels and awaits the children of a job that has ended, before that job's cleanups run (see
 -- queue/lib/jobs/wind_down). A child has settled when it has ended, its own wind-down is over, and no cleanup that its parent
 -- awaits is active. With the setting saga_wait = never, every child counts as settled once it has been asked to stop.
+-- There is one exception, with any setting. For a minute after the wind-down was imported, a missing child that a step still awaits
+-- has not settled, because it may be imported too (see awaits_missing in queue.stop_children).
 --
 -- By default, a wind-down keeps its job's slot of the ordering key, so that the cleanups run before the next message with that
 -- ordering key. A slot is the right of one such message to be delivered.
