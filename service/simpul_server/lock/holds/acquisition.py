@@ -12,7 +12,7 @@ This module decides what happens next. `Claim` makes the calls to Redis.
 """
 
 import asyncio
-from typing import Literal
+from typing import Literal, TypeGuard
 
 from simpul_server.api.caller import Caller
 from simpul_server.error_registry import LockLost
@@ -43,6 +43,11 @@ the count.
 """
 
 
+def _has_known_outcome(error: BaseException) -> TypeGuard[SimpulError]:
+    """Whether it is certain what the failed call did in Redis. After a cancellation, for example, it is not."""
+    return isinstance(error, SimpulError) and error.retry != "same-id"
+
+
 class Acquisition:
     """Runs one acquire request. Each state has one action, which returns the event that selects the next state."""
 
@@ -56,6 +61,10 @@ class Acquisition:
     def __init__(self, claim: Claim, caller: Caller) -> None:
         self._claim = claim
         self._caller = caller
+
+    @property
+    def _has_waited(self) -> bool:
+        return self._waiting_since is not None
 
     @property
     def waited_ms(self) -> int:
@@ -77,10 +86,10 @@ class Acquisition:
             if state == "waiting":
                 state = await self._caller.wait(self._advance_from_waiting())
         except BaseException as error:
-            if not isinstance(error, SimpulError) or error.retry == "same-id":
+            if not _has_known_outcome(error):
                 claim.roll_back_later()
                 raise
-            if self._waiting_since is None:
+            if not self._has_waited:
                 # The call was refused, and the request has joined no wait queue, so this group needs no withdrawal.
                 claim.is_next_group_pending = False
             await claim.roll_back(error)
@@ -122,7 +131,7 @@ class Acquisition:
         return "busy" if result.reply.code in _WAITED_FOR and self._may_wait() else "denied"
 
     def _may_wait(self) -> bool:
-        if self._waiting_since is None:
+        if not self._has_waited:
             return self._claim.request.timeout > 0
         return asyncio.get_running_loop().time() < self._deadline
 
@@ -147,7 +156,7 @@ class Acquisition:
 
     async def _check(self) -> Event:
         """Make sure that the groups which were taken first are still held."""
-        if not self._claim.may_have_lost_some(has_waited=self._waiting_since is not None) or await self._claim.renew():
+        if not self._claim.may_have_lost_some(has_waited=self._has_waited) or await self._claim.renew():
             return "valid"
         self._losses += 1
         return "lost"

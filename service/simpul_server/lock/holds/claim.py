@@ -12,12 +12,11 @@ from functools import partial
 from hashlib import blake2b
 from typing import Any, Protocol
 
-from simpul_server.api.memory_classes import REFUSED_FROM
 from simpul_server.api.names import NOT_REPEATED, RequestIdentity, encode_name, own_identity
 from simpul_server.api.scope import Access
 from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.errors import SimpulError
-from simpul_server.limits import LOCK_WAIT_S_MAX
+from simpul_server.limits import LEASE_MS_SHORT, LOCK_WAIT_S_MAX
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.holds.endings import Withdrawn, leave_queues, release_holds, withdraw
 from simpul_server.lock.holds.hold import RENEW, Hold, LeaseResult, call_and_record_leases
@@ -47,6 +46,11 @@ class Request(Protocol):
     request_id: str | None
 
 
+def asks_for_long_lease(request: Request) -> bool:
+    """Whether the request has the memory class LONG_LEASE, which a nearly full Redis refuses."""
+    return request.ttl_ms > LEASE_MS_SHORT
+
+
 class Claim:
     def __init__(
         self,
@@ -71,7 +75,8 @@ class Claim:
         self._detail = detail
         self._is_reentrant = is_reentrant
         self._owner = encode_name("owner", request.owner)
-        self._caller_id = system_calls.token().encode() if identity.fingerprint else b""
+        has_request_id = identity.fingerprint != b""
+        self._caller_id = system_calls.token().encode() if has_request_id else b""
         """Identifies this attempt of the request. A retry has the same request id but another caller id, so that
         withdrawing one attempt does not revoke a grant that the other has received.
         """
@@ -83,9 +88,10 @@ class Claim:
         """Whether Redis may have a grant or wait queue entries for the next group, which a rollback must remove."""
         self.positions: dict[bytes, int] = {}
         """The request's last position in each lock's wait queue, which is reported if the wait times out."""
-        if len(groups) > 1 or len(groups[0]) > 1 or is_reentrant:
+        takes_several_locks = len(groups) > 1 or len(groups[0]) > 1
+        if takes_several_locks or is_reentrant:
             self.identify()
-        if REFUSED_FROM.get():  # this is set only if the request asks for a long lease (see api/memory_classes.py)
+        if asks_for_long_lease(request):
             for locks in groups:
                 text_bytes = sum(len(lock.name_in_keys) + len(self._owner) + len(detail) for lock in locks)
                 context.scripts.take_long_leases(locks[0].partition, len(locks), text_bytes)
@@ -101,7 +107,8 @@ class Claim:
         they let the node find the grant again, or roll it back.
         """
         keep_ms = round(self.request.timeout * 1000) + _KEPT_BEYOND_WAIT_MS if len(self.groups) > 1 else SESSION_MS
-        if not self._identity.fingerprint:
+        has_request_id = self._identity.fingerprint != b""
+        if not has_request_id:
             self._identity = own_identity(keep_ms)
             self._caller_id = self._waiter = self._identity.fingerprint
             return
@@ -138,7 +145,8 @@ class Claim:
             while True:
                 result = await self._call(ACQUIRE, locks)
                 reply = result.reply
-                if reply.code != "lock_held" or self.request.timeout > 0 or not reply.waiting:
+                gives_up_behind_waiters = reply.code == "lock_held" and self.request.timeout <= 0 and reply.waiting
+                if not gives_up_behind_waiters:
                     break
                 can_share = reply.mode == "shared" and self._mode == "shared"
                 is_blocked_by_holders = reply.mode and not can_share
@@ -194,7 +202,9 @@ class Claim:
             may_prove=self._is_reentrant,
             **more,
         )
-        if not self._caller_id or not result.holds:
+        # Only a retry or a re-entrant request can find an earlier hold, and both have a caller id.
+        may_be_earlier_hold = self._caller_id and result.holds
+        if not may_be_earlier_hold:
             return result
         forced = self._ended_by_force(result.holds)
         if not forced:
@@ -279,7 +289,8 @@ class Claim:
         """
         to_withdraw = [_locks_and_tokens(result.holds) for result in self.taken]
         held_groups = len(self.taken)
-        if self.is_next_group_pending and self._identity.fingerprint:
+        has_request_id = self._identity.fingerprint != b""
+        if self.is_next_group_pending and has_request_id:
             to_withdraw.append((self.next_group, []))
         self.taken, self.is_next_group_pending = [], False
         run = self._context.waiting.withdrawals.run

@@ -38,7 +38,8 @@ class ModeChange:
         self._context = context
         self._request = request
         self.identity = identity
-        if not self.identity.fingerprint:
+        has_request_id = identity.fingerprint != b""
+        if not has_request_id:
             # Without an identity, an upgrade that is sent again would be refused, because its first attempt made the
             # token stale.
             self.identity = own_identity(SESSION_MS)
