@@ -43,10 +43,12 @@ class ClockWatch:
         expected_min_s, expected_max_s = self._offset_min_s - drift_s, self._offset_max_s + drift_s
         min_s, max_s = redis_s - received_at, redis_s - sent_at
         gap_s = max(min_s - expected_max_s, expected_min_s - max_s)
-        if gap_s <= 0:
+        ranges_overlap = gap_s <= 0
+        if ranges_overlap:
             min_s, max_s = max(min_s, expected_min_s), min(max_s, expected_max_s)
         elif gap_s >= JUMP_S_MIN:
-            self.last_jump = ClockJump(address, gap_s if min_s > expected_max_s else -gap_s, received_at)
+            is_forwards = min_s > expected_max_s
+            self.last_jump = ClockJump(address, gap_s if is_forwards else -gap_s, received_at)
         self._run_id, self._sent_at = run_id, sent_at
         self._offset_min_s, self._offset_max_s = min_s, max_s
         return gap_s >= JUMP_S_MIN

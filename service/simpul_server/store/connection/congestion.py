@@ -70,17 +70,20 @@ class CongestionWindow:
 
     def measured(self, calls: int, took_s: float, now_s: float) -> None:
         """Adapt the window at the end of a round, in which Redis completed `calls` calls."""
-        if 2 * calls < self._size and took_s <= LONG_ROUND_S and now_s <= self._used_until_s:
+        has_used_half = 2 * calls >= self._size
+        was_long = took_s > LONG_ROUND_S
+        is_use_outdated = now_s > self._used_until_s
+        if not (has_used_half or was_long or is_use_outdated):
             self._per_s = _UNKNOWN
             self._used = max(self._used, calls)
             return
         per_s = calls / max(took_s, 0.001)
-        self._per_s = per_s if took_s > LONG_ROUND_S else _UNKNOWN
+        self._per_s = per_s if was_long else _UNKNOWN
         size, self._used = self._size, max(self._used, calls)
-        if now_s > self._used_until_s:
+        if is_use_outdated:
             # An earlier measurement may no longer be valid.
             size, self._used, self._used_until_s = min(size, 2 * self._used), calls, now_s + USED_S
-        elif 2 * calls >= size:
+        elif has_used_half:
             size *= 2
         size_max = max(CALLS_NEARBY_MAX, CALLS_PER_S * self.round_trip_s)
         size = max(CALLS_MIN, int(min(size, size_max, per_s * ROUND_S_MAX)))

@@ -76,12 +76,16 @@ _PLACE = "user_script:"
 _NO_RIGHT = re.compile("no permissions to|user executing the script can't", re.IGNORECASE)
 
 
+def _is_from_script(text: str) -> bool:
+    return _PLACE in text
+
+
 def typed_error(text: str, address: str) -> SimpulError:
     """The error that the caller of a script or command gets for an error reply."""
     bare = _PROXY_PREFIX.sub("", _WRAPPING.sub("", text))
     word = bare.partition(" ")[0]
     meaning = _AT_THE_FIRST_WRITE.get(word)
-    if meaning is None and _PLACE not in text:
+    if meaning is None and not _is_from_script(text):
         meaning = _BEFORE_THE_SCRIPT.get(word)
     if meaning is None:
         return OutcomeUnknown(reason=f"Redis aborted it, possibly after some of its writes: {explain_error(bare)}")
@@ -104,7 +108,7 @@ def refused_write(text: str) -> SimpulError | None:
 def is_script_failure(text: str) -> bool:
     """Whether the error comes from the code of a script, and not from the state or the permissions of Redis."""
     word = _WRAPPING.sub("", text).partition(" ")[0]
-    return _PLACE in text and word not in _AT_THE_FIRST_WRITE and not is_lack_of_rights(text)
+    return _is_from_script(text) and word not in _AT_THE_FIRST_WRITE and not is_lack_of_rights(text)
 
 
 def is_lack_of_rights(text: str) -> bool:

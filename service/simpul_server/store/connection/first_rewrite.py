@@ -18,7 +18,8 @@ async def is_aof_incomplete(send: Send, info: Mapping[str, str]) -> bool:
     """Whether that rewrite is scheduled or running, or has failed. Raises the errors of `send`."""
     is_pending = "1" in (info.get("aof_rewrite_in_progress"), info.get("aof_rewrite_scheduled"))
     has_failed = info.get("aof_last_bgrewrite_status") == "err"
-    if info.get("aof_base_size") != "0" or not (is_pending or has_failed):
+    lacks_base = info.get("aof_base_size") == "0"
+    if not lacks_base or not (is_pending or has_failed):
         return False
     if info.get("aof_current_size") == "0":
         return True
@@ -28,11 +29,13 @@ async def is_aof_incomplete(send: Send, info: Mapping[str, str]) -> bool:
         return False
     reply = await send("INFO", "commandstats")
     stats = fields_of(reply) if isinstance(reply, bytes) else {}
-    if "cmdstat_info" not in stats:
+    shows_command_stats = "cmdstat_info" in stats  # INFO itself has certainly been called
+    if not shows_command_stats:
         return True
     rewrites = max(int(info.get("aof_rewrites") or 0), 1)
     were_all_requested = _successful_calls(stats, "bgrewriteaof") >= rewrites
-    return _successful_calls(stats, "config|set") > 0 and not were_all_requested
+    was_reconfigured = _successful_calls(stats, "config|set") > 0
+    return was_reconfigured and not were_all_requested
 
 
 def _is_automatic_rewrite(info: Mapping[str, str]) -> bool:
@@ -40,8 +43,9 @@ def _is_automatic_rewrite(info: Mapping[str, str]) -> bool:
 
     A file that was just turned on has only the writes since the rewrite began, so it is rarely that large so soon.
     """
+    has_started_empty = info.get("rdb_last_load_keys_loaded") == "0"
     return (
-        info.get("rdb_last_load_keys_loaded") == "0"
+        has_started_empty
         and int(info.get("aof_current_size") or 0) > _AUTOMATIC_REWRITE_BYTES
         and 0 <= int(info.get("aof_current_rewrite_time_sec") or -1) <= _AUTOMATIC_REWRITE_S_MAX
     )

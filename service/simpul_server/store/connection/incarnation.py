@@ -80,7 +80,8 @@ def was_promoted(fields: Mapping[str, str]) -> bool:
     replication stream. Redis 6.2 neither does this, nor counts those bytes.
     """
     has_earlier_id = (fields.get("master_replid2") or _NONE) != _NONE
-    return has_earlier_id and fields.get("total_net_repl_input_bytes") != "0"
+    may_have_received_stream = fields.get("total_net_repl_input_bytes") != "0"
+    return has_earlier_id and may_have_received_stream
 
 
 def fields_of(info: bytes) -> dict[str, str]:

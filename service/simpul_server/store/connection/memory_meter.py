@@ -22,7 +22,8 @@ class MemoryMeter:
     def count(self, size: int) -> None:
         """Count bytes that Redis will keep."""
         self.sent_since_poll += size
-        if 100 * self.sent_since_poll > self.maxmemory > 0:
+        is_poll_due = 100 * self.sent_since_poll > self.maxmemory > 0
+        if is_poll_due:
             self.poll()
 
     def poll(self) -> None:

@@ -152,7 +152,8 @@ class Offers:
         """Whether WAITAOF may have the defect that https://github.com/redis/redis/pull/13793 corrects. Valkey reports
         the version 7.2.4, and has the defect in 9.1."""
         major = self.info.get("redis_version", "").partition(".")[0]
-        return self.appendfsync in ("everysec", UNKNOWN) and not (major.isdecimal() and int(major) >= 8)
+        is_corrected = major.isdecimal() and int(major) >= 8
+        return self.appendfsync in ("everysec", UNKNOWN) and not is_corrected
 
     @property
     def risks(self) -> list[Risk]:

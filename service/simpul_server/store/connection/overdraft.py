@@ -34,5 +34,6 @@ class Overdraft:
 
     def on_poll(self, growth_bytes: int) -> None:
         drawn = self._drawn + min(growth_bytes, self._drawn_since_poll)
-        self._drawn = max(drawn, 0) if self._meter.used > self._meter.maxmemory > 0 else 0
+        is_above_maxmemory = self._meter.used > self._meter.maxmemory > 0
+        self._drawn = max(drawn, 0) if is_above_maxmemory else 0
         self._drawn_since_poll = 0

@@ -217,7 +217,8 @@ class Subscriber(background.Daemon, work="redis subscriber"):
     def _log_ping_reply(self, error: str) -> None:
         """Logs an error when it begins and when it ends."""
         code, logged_code = error.partition(" ")[0], self._ping_errors.pop(self._address, "")
-        if logged_code not in ("", code):
+        has_logged_error_ended = logged_code not in ("", code)
+        if has_logged_error_ended:
             log.info("Redis at %s no longer replies with %s", self._address, logged_code)
         if code:
             self._ping_errors[self._address] = code
