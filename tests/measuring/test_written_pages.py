@@ -12,7 +12,7 @@ from loadtest import __main__ as benchmark
 from loadtest.__main__ import NAMES, PAGES, machine, names_on, with_common_machine, with_tables
 from tests.harness import manual_pages
 
-GENERATED = re.compile(r"^<!-- bench: (\w+) -->\n(.*?)\n<!-- end -->$", re.DOTALL | re.MULTILINE)
+GENERATED = re.compile(r"^<!-- bench: (\w+) -->\n(.*?)\n?<!-- end -->$", re.DOTALL | re.MULTILINE)
 linux_only = pytest.mark.skipif(sys.platform != "linux", reason="the benchmark runs only on Linux")
 
 
