@@ -43,6 +43,6 @@ def test_no_uvicorn_is_allowed_that_is_newer_than_the_tested_one() -> None:
 def test_no_index_is_asked_for_a_name_of_ours() -> None:
     """Whoever registered it there would be installed."""
     assert [one.name for one in NEEDED if one.name.startswith("simpul")] == []
-    pages = [*ROOT.glob("*.md"), ROOT / "client/README.md", *(ROOT / "docs").rglob("*.md")]
+    pages = [*ROOT.glob("*.md"), *ROOT.glob("*/README.md"), *(ROOT / "docs").rglob("*.md")]
     by_name = re.compile(r"""pip install (?:[^\n`#]* )?["']?simpul[\w-]*(?![\w/.-])""")
     assert [page.name for page in pages if by_name.search(page.read_text())] == []
