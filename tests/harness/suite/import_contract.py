@@ -38,11 +38,11 @@ def _imports_below(root: Path) -> Iterator[Import]:
     for file in files:
         for node in ast.walk(ast.parse((root / file).read_bytes(), file)):
             if isinstance(node, ast.Import | ast.ImportFrom):
-                names = _possible_modules(node, package=".".join(file.parent.parts))
+                names = possible_modules(node, package=".".join(file.parent.parts))
                 yield from (Import(file, node.lineno, modules[name]) for name in names if name in modules)
 
 
-def _possible_modules(statement: ast.Import | ast.ImportFrom, package: str) -> list[str]:
+def possible_modules(statement: ast.Import | ast.ImportFrom, package: str) -> list[str]:
     if isinstance(statement, ast.Import):
         return [alias.name for alias in statement.names]
     source = resolve_name("." * statement.level + (statement.module or ""), package)
