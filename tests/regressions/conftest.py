@@ -4,12 +4,13 @@
 
 The tests themselves always import this checkout. So run a program in a process: with `shop` for Python, or with
 `run_javascript`. Both use `node`. For nodes of your own, call `release.install` unless `release` is None.
+A test of a feature that earlier releases lack takes the mark `since` from features.py.
 """
 
 import os
 import subprocess
 import uuid
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -19,13 +20,29 @@ from simpul import Simpul
 from tests.client.worker.program.shop import Shop
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, keep_delegation, redis_server, running
+from tests.regressions.features import AGAINST_RELEASE
 from tests.typescript.package import built, bundle_client
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(call: pytest.CallInfo[None]) -> Generator[None, pytest.TestReport, pytest.TestReport]:
+    """Fails a test that skips itself on this checkout. Marks and the harness may skip for what the machine lacks."""
+    report = yield
+    if not AGAINST_RELEASE and call.excinfo and call.excinfo.errisinstance(pytest.skip.Exception):
+        callers = call.excinfo.traceback.filter(call.excinfo)
+        if callers and Path(callers[-1].path).is_relative_to(Path(__file__).parent):
+            report.outcome = "failed"
+            report.longrepr = (
+                f"The test skipped itself on this checkout: {call.excinfo.value}. For a feature that earlier releases "
+                "lack, use `since` from tests/regressions/features.py. For what a machine lacks, use `skipif`."
+            )
+    return report
 
 
 @pytest.fixture(scope="session")
 def release(tmp_path_factory: pytest.TempPathFactory) -> Release | None:
     """None for this checkout."""
-    version = os.environ.get("AGAINST_RELEASE")
+    version = AGAINST_RELEASE
     if not version:
         return None
     if version not in COMMITS:

@@ -237,8 +237,10 @@ def test_redrive_reports_skipped_jobs_and_restart_takes_them(
 def test_search_finds_and_formats_a_task_that_celery_sent(
     sp: Simpul, name: Name, urls: list[str], settings: dict[str, object]
 ) -> None:
-    pytest.importorskip("simpul.celery")
-    with pytest.importorskip("celery").Celery(broker=urls[0].replace("http", "simpul"), set_as_current=False) as app:
+    celery = pytest.importorskip("celery")
+    import simpul.celery  # noqa: F401 - it registers the transport
+
+    with celery.Celery(broker=urls[0].replace("http", "simpul"), set_as_current=False) as app:
         app.conf.update(settings)
         sent = app.send_task(
             "fulfil", [4711], {"express": True, "to": "Zoë"}, queue=(queue := name()), headers={"tenant": "acme"}

@@ -13,19 +13,19 @@ from simpul import Job
 from tests.client.worker.program.shop import Shop, log_at_exit
 from tests.harness.process_state import is_running
 from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
+from tests.regressions.stopping.stop_features import HAS_STOP_TIMEOUT, needs_stop_timeout
 
 pytestmark = pytest.mark.asyncio_internals
 
-WORKER = """
+SET_STOP_TIMES = """
+from simpul.worker import stop_timeout
+
+stop_timeout.UNWIND_S, stop_timeout.REQUEUE_S = float(os.environ["UNWIND_S"]), 600
+"""
+WORKER = SET_STOP_TIMES if HAS_STOP_TIMEOUT else ""
+WORKER += """
 import atexit, multiprocessing, subprocess
 from concurrent.futures import ProcessPoolExecutor
-
-try:
-    from simpul.worker import stop_timeout
-except ImportError:
-    note("no stop timeout")
-else:
-    stop_timeout.UNWIND_S, stop_timeout.REQUEUE_S = float(os.environ["UNWIND_S"]), 600
 
 COMMAND = ["sh", "-c", "echo $$ > pid; echo begun >> ledger; until [ -e finish ]; do sleep 0.1; done"]
 
@@ -93,21 +93,11 @@ def stop_during_job(
     worker = shop.python(WORKER + program, *command, SIMPUL_WORKER_STOP_TIMEOUT="0", UNWIND_S="600" if unwinds else "1")
     shop.wait_for("begun")
     worker.terminate()
-    if has_stop_timeout(shop):
+    if HAS_STOP_TIMEOUT:
         wait_until(lambda: job.status().state != "inflight", "the requeue")
     else:
         assert any("still handling" in line for line in worker.stderr)
     return job, worker
-
-
-def has_stop_timeout(shop: Shop) -> bool:
-    return "no stop timeout" not in shop.ledger()
-
-
-def wait_for_exit(shop: Shop, worker: subprocess.Popen[str]) -> None:
-    if not has_stop_timeout(shop):
-        pytest.skip("this release has no stop timeout")
-    log_at_exit(worker)
 
 
 def is_locked(shop: Shop, node: NodeProcess) -> bool:
@@ -116,7 +106,7 @@ def is_locked(shop: Shop, node: NodeProcess) -> bool:
 
 
 def assert_no_run_can_overlap(shop: Shop, job: Job, worker: subprocess.Popen[str]) -> None:
-    if has_stop_timeout(shop):
+    if HAS_STOP_TIMEOUT:
         wait_until_work_ends(shop.folder)
         assert log_at_exit(worker).count("requeued without using an attempt") == 1
         state = "ready" if "--processes=1" in worker.args else "delayed"
@@ -149,6 +139,7 @@ def test_job_that_awaits_a_busy_pool_keeps_its_lock(
     assert_no_run_can_overlap(shop, job, worker)
 
 
+@needs_stop_timeout
 @pytest.mark.parametrize(
     ("pool", "command"), [("ProcessPoolExecutor(1)", PLAIN), pytest.param("None", GEVENT, marks=RELEASE)]
 )
@@ -157,7 +148,7 @@ def test_idle_pool_does_not_delay_the_cancellation(
 ) -> None:
     program = ASYNC_JOB.format(f"pool = {pool}; await in_pool(pool, os.getpid); await hang()")
     job, worker = stop_during_job(shop, program, command, unwinds=True)
-    wait_for_exit(shop, worker)
+    log_at_exit(worker)
     assert (job.status().state, is_locked(shop, node)) == ("ready", False)
 
 
@@ -179,13 +170,15 @@ def test_command_of_an_async_job_is_killed_with_the_child_process(shop: Shop) ->
     assert_no_run_can_overlap(shop, job, worker)
 
 
+@needs_stop_timeout
 def test_child_process_without_commands_runs_its_exit_handlers(shop: Shop) -> None:
     program = ASYNC_JOB.format("atexit.register(note, 'exit handler'); await hang()")
     _, worker = stop_during_job(shop, program, PROCESSES, unwinds=True)
-    wait_for_exit(shop, worker)
+    log_at_exit(worker)
     assert "exit handler" in shop.ledger()
 
 
+@needs_stop_timeout
 def test_forced_exit_spares_another_session_and_leaks_no_shared_memory(shop: Shop) -> None:
     statements = """
     from multiprocessing.shared_memory import SharedMemory
@@ -193,7 +186,7 @@ def test_forced_exit_spares_another_session_and_leaks_no_shared_memory(shop: Sho
     subprocess.run(COMMAND, start_new_session=True, stderr=subprocess.DEVNULL)
     """
     _, worker = stop_during_job(shop, BLOCKING_JOB.format(statements), PLAIN)
-    wait_for_exit(shop, worker)
+    log_at_exit(worker)
     assert is_running(int((shop.folder / "pid").read_text()))
     assert not Path("/dev/shm", shop.topic.name).exists()
 

@@ -3,11 +3,11 @@
 import pytest
 
 from tests.client.worker.program.shop import Shop, log_at_exit
-from tests.harness.nodes.releases import Release
 from tests.harness.process_state import is_running
 from tests.harness.support import wait_until
+from tests.regressions.stopping.stop_features import needs_kill, needs_stop_timeout
 
-pytestmark = pytest.mark.asyncio_internals
+pytestmark = [pytest.mark.asyncio_internals, needs_stop_timeout]
 
 PROGRAM = """
 import atexit, subprocess
@@ -131,17 +131,9 @@ def convert():
 
 
 @pytest.fixture(autouse=True)
-def _require_stop_timeout(release: Release | None, shop: Shop):
-    if release and not any(release.tree.glob("client/simpul/worker/**/stop_timeout.py")):
-        pytest.skip("this release has no stop timeout")
+def _finish_command(shop: Shop):
     yield
     (shop.folder / "finish").touch()
-
-
-@pytest.fixture
-def _require_kill(release: Release | None) -> None:
-    if release and not any(release.tree.glob("client/simpul/worker/**/job_processes.py")):
-        pytest.skip("this release does not kill the commands of a job that has ended")
 
 
 def stop_during_job(shop: Shop, job_source: str, unwind_s: int = 600):
@@ -180,7 +172,7 @@ def test_child_process_with_an_idle_pool_runs_its_exit_handlers(shop: Shop) -> N
     assert "exit handler" in shop.ledger()
 
 
-@pytest.mark.usefixtures("_require_kill")
+@needs_kill
 def test_command_that_does_not_end_in_time_is_killed_before_the_requeue(shop: Shop) -> None:
     job, worker = stop_during_job(shop, BLOCKING_FINALLY, unwind_s=1)
     wait_until(lambda: job.status().state != "inflight", "the requeue")
@@ -190,7 +182,7 @@ def test_command_that_does_not_end_in_time_is_killed_before_the_requeue(shop: Sh
     assert log_at_exit(worker).count("requeued without using an attempt") == 1
 
 
-@pytest.mark.usefixtures("_require_kill")
+@needs_kill
 def test_command_is_killed_at_once_if_a_hook_has_released_a_lock(shop: Shop) -> None:
     _, worker = stop_during_job(shop, BLOCKING_FINALLY + LOCK_IN_HOOK)
     log_at_exit(worker)
@@ -199,7 +191,7 @@ def test_command_is_killed_at_once_if_a_hook_has_released_a_lock(shop: Shop) -> 
 
 
 @pytest.mark.first_cases(2)
-@pytest.mark.usefixtures("_require_kill")
+@needs_kill
 @pytest.mark.parametrize("work", ["released_by_stop", "redis_lock_released_by_stop", "still_held", "taken_after_stop"])
 def test_command_is_killed_at_once_if_a_thread_held_a_lock_at_or_after_the_stop(shop: Shop, work: str) -> None:
     job, worker = stop_during_job(shop, f"{LOCKS_IN_THREADS}work = {work}")

@@ -6,11 +6,11 @@ import sys
 import pytest
 
 from tests.client.worker.program.shop import Shop, log_at_exit
-from tests.harness.nodes.releases import Release
 from tests.harness.process_state import is_running
 from tests.harness.support import wait_until
+from tests.regressions.stopping.stop_features import needs_kill, needs_stop_timeout
 
-pytestmark = pytest.mark.asyncio_internals
+pytestmark = [pytest.mark.asyncio_internals, needs_stop_timeout]
 
 BLOCKING_JOB = """
 from simpul.worker import stop_timeout
@@ -83,12 +83,6 @@ async def convert():
 
 
 @pytest.fixture(autouse=True)
-def _require_stop_timeout(release: Release | None) -> None:
-    if release and not any(release.tree.glob("client/simpul/worker/**/stop_timeout.py")):
-        pytest.skip("this release has no stop timeout")
-
-
-@pytest.fixture(autouse=True)
 def _end_surrounding_process(shop: Shop):
     yield
     (shop.folder / "finish").touch()
@@ -134,10 +128,9 @@ def test_forced_exit_spares_the_compressor_behind_a_log_handler(shop: Shop, hand
     assert gzip.decompress((shop.folder / "audit.gz").read_bytes()) == b"order 7 is paid\n"
 
 
-def test_forced_exit_kills_a_server_that_the_program_has_started_at_import(shop: Shop, release: Release | None) -> None:
+@needs_kill
+def test_forced_exit_kills_a_server_that_the_program_has_started_at_import(shop: Shop) -> None:
     """Jobs may have passed their work to it. Its input is the file of a log handler, but no pipe."""
-    if release and not any(release.tree.glob("client/simpul/worker/**/job_processes.py")):
-        pytest.skip("this release kills nothing")
     server = """
 import logging, subprocess
 logging.getLogger("muted").addHandler(logging.FileHandler(os.devnull))
