@@ -1,7 +1,7 @@
 """Handles the requests that have the header `Simpul-Combine`, so that other requests skip these checks.
 
 With that header, a client may send the combined form of an operation, which carries several concurrent calls in one
-request. The response has `"combines":true` while the node offers that form. See "Combined puts" in docs/internals.md.
+request. The response has `"combines":true` while the node offers that form. See "Combined calls" in docs/internals.md.
 """
 
 import re
@@ -10,7 +10,7 @@ from typing import Any
 
 import msgspec
 
-from simpul_server.api.names import REQUEST_ID_TTL_MS
+from simpul_server.api.names import REQUEST_ID_MIN_TTL_MS, REQUEST_ID_TTL_MS
 from simpul_server.api.operation import CombinedForm, Services
 from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.error_registry import BodyTooLarge
@@ -62,4 +62,5 @@ class CombiningHandler:
             raise BodyTooLarge(limit_bytes=self._body_bytes_max)
         if (header := exchange.head.request_id_ttl_ms) is not None:
             REQUEST_ID_TTL_MS.set(self._parse_id_ttl_ms(header))
+            REQUEST_ID_MIN_TTL_MS.set(exchange.head.request_id_min_ttl_ms)
         return decode(self._decoder, exchange.body, self._field)

@@ -14,6 +14,7 @@ from simpul_server.http.compression import takes_gzip
 from simpul_server.http.problem import Headers, HttpResponse
 
 _FOR_FIELDS = frozenset((b"idempotency-key", b"if-match", b"if-none-match"))
+_DIGITS_MAX = 15
 
 
 class RequestHandler(Protocol):
@@ -45,6 +46,8 @@ class Head(msgspec.Struct):
     """Whether the request comes from a step of a durable job."""
     request_id_ttl_ms: bytes | None = None
     """The header Simpul-Request-Id-Ttl-Ms, which says how long the request's outcome must be kept for retries."""
+    request_id_min_ttl_ms: int = 0
+    """The header Simpul-Request-Id-Min-Ttl-Ms, which permits a shorter time. It is 0 unless that header is a number."""
     expects_continue: bool = False
     """Whether the client waits for a `100 Continue` before it sends the body."""
     scope: dict[str, Any] | None = None
@@ -65,6 +68,7 @@ class Head(msgspec.Struct):
             not _FOR_FIELDS.isdisjoint(names),
             names.get(b"simpul-in-step", b"").strip() == b"1",
             names.get(b"simpul-request-id-ttl-ms"),
+            _milliseconds(names.get(b"simpul-request-id-min-ttl-ms", b"")),
         )
 
     @property
@@ -119,6 +123,11 @@ class Exchange:
         """Called by uvicorn, through `message_event`, when the client has disconnected."""
         if self.on_disconnect is not None:
             self.on_disconnect(CallerGone())
+
+
+def _milliseconds(header: bytes) -> int:
+    digits = header.strip()
+    return int(digits) if digits.isdigit() and len(digits) <= _DIGITS_MAX else 0
 
 
 def key_in(headers: Headers) -> bytes | None:

@@ -32,6 +32,7 @@ _CONSTANT_HEADERS = frozenset(
         b"host",
         b"simpul-combine",
         b"simpul-in-step",
+        b"simpul-request-id-min-ttl-ms",
         b"simpul-request-id-ttl-ms",
         b"user-agent",
     )

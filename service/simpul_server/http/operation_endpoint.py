@@ -10,7 +10,7 @@ from typing import Any
 import msgspec
 
 from simpul_server.api.invoke import internal_error, invoke
-from simpul_server.api.names import REQUEST_ID_TTL_MS
+from simpul_server.api.names import REQUEST_ID_MIN_TTL_MS, REQUEST_ID_TTL_MS
 from simpul_server.api.operation import Operation, Services, Variant
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.error_registry import BodyNotJson, BodyTooLarge, FieldInvalid
@@ -146,6 +146,8 @@ class OperationEndpoint(Endpoint):
             self._read_headers(head.headers, request)
         if head.request_id_ttl_ms is not None:
             REQUEST_ID_TTL_MS.set(self._request_id_ttl_ms(head.request_id_ttl_ms))
+            if head.request_id_min_ttl_ms:
+                REQUEST_ID_MIN_TTL_MS.set(head.request_id_min_ttl_ms)
         return request
 
     def _parse_request_id_ttl_ms(self, header: bytes) -> int:
