@@ -86,6 +86,9 @@ MUTATIONS: dict[str, Once] = {
     "cache.rate_limit": lambda run, rid: run.call(
         "cache.rate_limit", "limited", limit=9, per_ms=60_000, cost=1, request_id=rid
     ),
+    "cache.rate_limit_combined": lambda run, rid: run.rate_limit_combined(
+        ("limited", 9, 1), ("k2", 9, 2), per_ms=60_000, request_id=rid
+    ),
     "cache.rate_limits": lambda run, rid: run.call(
         "cache.rate_limits",
         "limited",

@@ -33,6 +33,7 @@ FURTHER_SCRIPTS = {
     "/cache/get": "cache.get_or_lease",
     "/cache/invalidate": "cache.remove_tagged cache.remove_up_to_version",
     "/cache/put": "cache.put_combined",
+    "/cache/rate-limit": "cache.rate_limit_combined",
 }
 """The writing scripts of an operation that its own module does not declare."""
 ESSENTIAL = {

@@ -72,6 +72,12 @@ class CacheCalls(BaseRunner):
         items = [{"value": value, "ttl_ms": ttl_ms} for _, value, ttl_ms in puts]
         return self.call("cache.put_combined", first, more_keys=more, items=items, request_id=request_id)
 
+    def rate_limit_combined(self, *calls: tuple[str, int, int], per_ms: int, **args: Any) -> Reply:
+        """Key, limit and cost of each call."""
+        first, *more = (key for key, _, _ in calls)
+        items = [{"limit": limit, "per_ms": per_ms, "cost": cost} for _, limit, cost in calls]
+        return self.call("cache.rate_limit_combined", first, more_keys=more, items=items, **args)
+
     def get_or_lease(
         self, key: str, fill_ms: int = 5_000, stale_ms: int = 0, *, early: int = 0, nonce: str = "a1"
     ) -> Reply:
