@@ -13,7 +13,7 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 
-from simpul.aio import combined_puts
+from simpul.aio import combined_calls
 from simpul.cache import local_cache
 from simpul.transport.combined_exchange import CombinedExchange, NothingStored
 
@@ -334,7 +334,7 @@ def _other_versions() -> None:
     async def send_combined(self: Any, group: Any) -> list[Any]:
         return [*reversed(await real(self, group))]
 
-    real = replace(combined_puts.CombinedPuts, "_send_combined", send_combined)
+    real = replace(combined_calls.CombinedCalls, "_send_combined", send_combined)
 
 
 @_known_bug("combined puts are refused although an earlier attempt has stored them")

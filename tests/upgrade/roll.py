@@ -20,7 +20,7 @@ from itertools import cycle
 from pathlib import Path
 
 from simpul import AsyncSimpul
-from simpul.aio import combined_puts
+from simpul.aio import combined_calls
 
 from simpul_server.limits import SIGNALS_MAX
 from simpul_server.store.lua_build.bundle import shipped
@@ -47,11 +47,15 @@ class FullLoad(Load):
         self.work |= {"modes": self._modes, "keeper": self._keep, "publisher": self._publish, "counter": self._count}
         self.work |= {"durable job": self._run_durable_job, "batches": self._run_batch}
         self.work |= {"concurrent puts": self._put_concurrently, "released locks": self._lock_with_released_client}
+        self.work |= {"concurrent rate limits": self._limit_concurrently}
         self._released = released
         self._routes = {"direct": [node.url for node in nodes], "balanced": [balancer_url]}
         self.combined_acquires: dict[str, Counter[str]] = {}
         self.writer = CountingClient(nodes[0].url, timeout=3 * DEADLINE_S)  # it waits for a node that restarts
         self._addresses = cycle([AsyncSimpul(node.url)._nodes for node in nodes])
+        self.limiter = CountingClient(nodes[0].url, timeout=3 * DEADLINE_S)
+        self._limiter_addresses = cycle([AsyncSimpul(node.url)._nodes for node in nodes])
+        self._limiter_loop = asyncio.new_event_loop()
         self._loop = asyncio.new_event_loop()
         self._holder = threading.Lock()
         self._last_token = 0
@@ -131,6 +135,20 @@ class FullLoad(Load):
             got = self.ask("/cache/get", key=key, min_version=version)
             assert (got["value"], got["version"]) == (f"{key} {number}", version)
         self._loop.run_until_complete(self._lock_concurrently(keys))
+
+    def _limit_concurrently(self, last: dict[str, int]) -> None:
+        """The client changes its node as in `_put_concurrently`. Each call must count once."""
+        calls, limit = 5, 1_000_000
+        number = last["rounds"] = last.get("rounds", 0) + 1
+        if number % 2:
+            self.limiter._nodes = next(self._limiter_addresses)
+
+        async def limit_all() -> list[int]:
+            pending = (self.limiter.rate_limit("concurrent", limit=limit, per=86_400) for _ in range(calls))
+            return [limit - verdict.remaining for verdict in await asyncio.gather(*pending)]
+
+        counts = sorted(self._limiter_loop.run_until_complete(limit_all()))
+        assert counts == [calls * (number - 1) + count for count in range(1, calls + 1)], f"counts {counts}"
 
     async def _lock_concurrently(self, names: list[str]) -> None:
         async def hold(name: str) -> None:
@@ -217,8 +235,12 @@ class Roll:
         self._goes_on(f"simpul scripts {command}")
         assert {active(node) for node in self._nodes} == {version}
         if command == "activate":
-            writer, stored = self._load.writer, self._load.writer.combined_stored
-            wait_until(lambda: self._load.failures or writer.combined_stored > stored, "combined puts")
+            self._wait_for_combined_request(self._load.writer, "combined puts")
+            self._wait_for_combined_request(self._load.limiter, "combined rate limits")
+
+    def _wait_for_combined_request(self, client: CountingClient, what: str) -> None:
+        stored = client.combined_stored
+        wait_until(lambda: self._load.failures or client.combined_stored > stored, what)
 
     def _goes_on(self, after: str) -> None:
         print(f"{time.monotonic() - self._began:5.1f} s  {after}", flush=True)
@@ -256,7 +278,7 @@ class Roll:
 
 def roll(commit: str, folder: Path) -> None:
     release = Release(commit, folder)
-    combined_puts.PAUSE_S = 0.0  # the real pause after a refusal would last through several steps
+    combined_calls.PAUSE_S = 0.0  # the real pause after a refusal would last through several steps
     with ExitStack() as stack:
         server = stack.enter_context(redis_server(folder / "redis"))
         nodes = stack.enter_context(running([release.install(node) for node in founders(folder, server.url)]))
@@ -267,7 +289,8 @@ def roll(commit: str, folder: Path) -> None:
             Roll(release, nodes, load).run()
         load.judge()
     print(f"no request failed; rounds: {dict(load.done)}; asked another node: {dict(load.retried)}")
-    print(f"requests with combined calls: {load.writer.combined_sent} sent, {load.writer.combined_stored} stored puts")
+    for calls, client in (("puts", load.writer), ("rate limits", load.limiter)):
+        print(f"requests with combined {calls}: {client.combined_sent} sent, {client.combined_stored} accepted")
     for route, counts in load.combined_acquires.items():
         print(f"combined acquires of the released client, {route}: {counts['sent']} sent, {counts['granted']} granted")
         if commit == COMMITS["0.12.0"]:

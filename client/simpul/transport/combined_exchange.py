@@ -1,7 +1,7 @@
-"""The retry policy for a request that combines several puts. `combined-exchange.ts` has the same rules.
+"""The retry policy for a request that combines several calls. `combined-exchange.ts` has the same rules.
 
-Its puts may be sent separately only if no attempt has stored them or ever will. Otherwise the whole request is retried
-with its id: a put that is sent again under another id could overwrite a newer value.
+Its calls may be sent separately only if no attempt has stored them or ever will. Otherwise the whole request is retried
+with its id. Under another id, a put could overwrite a newer value, and a rate limit would count twice.
 """
 
 from __future__ import annotations
@@ -12,13 +12,13 @@ from simpul.transport.retry_policy import Exchange
 from simpul.transport.verdict import is_denial, refusal_of
 
 _CONTENT_ERRORS = frozenset({"body_not_json", "body_too_large", "field_invalid", "scope_missing"})
-"""Errors about the request's content. Every attempt gets them, so no earlier attempt can have stored the puts."""
+"""Errors about the request's content. Every attempt gets them, so no earlier attempt can have stored the calls."""
 _EARLIER_RELEASE_ERRORS = frozenset({"field_missing", "field_unknown"})
-"""The errors with which a node of a release without combined puts refuses them."""
+"""The errors with which a node of a release without this combined form refuses it."""
 
 
 class NothingStored(Exception):
-    """The request was refused, and no attempt has stored its puts."""
+    """The request was refused or the call was skipped, and no attempt has stored anything for it."""
 
     def __init__(self, spent_s: float) -> None:
         super().__init__(spent_s)
@@ -36,12 +36,15 @@ def _code_if_refused(status: int, body: bytes) -> str | None:
 
 class CombinedExchange(Exchange):
     def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
-        """Like `Exchange.on_response`, but raises NothingStored if the puts can safely be sent separately."""
+        """Like `Exchange.on_response`, but raises NothingStored if the calls can safely be sent separately."""
         code = _code_if_refused(status, body)
         if code is not None and (not self._may_have_executed or code in _CONTENT_ERRORS):
-            raise NothingStored(self._timeout_s - self._left_s)
+            raise self.nothing_stored()
         if code in _EARLIER_RELEASE_ERRORS:
             detail = f"No node confirmed POST {self.call.path}, and {self._node} has an earlier release."
             self._try_another_node(NoAnswer(detail, "It may have been executed."))
             return None
         return super().on_response(status, retry_after, body)
+
+    def nothing_stored(self) -> NothingStored:
+        return NothingStored(self._timeout_s - self._left_s)

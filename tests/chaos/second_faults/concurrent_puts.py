@@ -6,7 +6,7 @@ from contextlib import suppress
 from typing import Any
 
 from simpul import AsyncSimpul, SimpulError
-from simpul.aio import combined_puts
+from simpul.aio import combined_calls
 
 from tests.chaos.second_faults.verdict import OK
 from tests.harness.clients.counting_client import CountingClient
@@ -22,7 +22,7 @@ class ConcurrentPuts:
 
     def __init__(self, url: str, timeout_s: float) -> None:
         # With the real pause, no puts would be combined any more when the second fault strikes.
-        combined_puts.PAUSE_S = 0.3
+        combined_calls.PAUSE_S = 0.3
         self.client = CountingClient(url, timeout=timeout_s)
         self.outcomes: dict[str, str] = {}
         self.overwritten: set[str] = set()

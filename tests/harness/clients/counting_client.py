@@ -7,14 +7,14 @@ from simpul.transport.call import Call, Reply
 
 
 def is_combined(call: Call) -> bool:
-    return call.body.startswith(b'{"puts"')
+    return call.body.startswith((b'{"puts"', b'{"calls"'))
 
 
 class CountingClient(AsyncSimpul):
     combined_sent = 0
-    """Requests that combined puts. Retries are not counted."""
+    """Requests that combined puts or rate limits. Retries are not counted."""
     combined_stored = 0
-    """Those of them that stored puts."""
+    """Those of them that a node accepted."""
 
     async def _send(self, call: Call, *arguments: Any, **named: Any) -> Reply:
         self.combined_sent += is_combined(call)

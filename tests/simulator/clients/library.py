@@ -7,7 +7,7 @@ from typing import Any, cast
 
 import aiohappyeyeballs
 from simpul import AsyncSimpul
-from simpul.aio import combined_puts, connections, wire
+from simpul.aio import combined_calls, connections, wire
 from simpul.common import clock, owner
 from simpul.lock import hold
 from simpul.lock import owner as lock_owner
@@ -38,7 +38,7 @@ def library(urls: list[str], local_cache: int = 0) -> AsyncSimpul:
     for module in (request_id, lock_owner):
         replace(module, "urandom", _ids.randbytes)
     # The real pause would outlast a run, so that only its first fault could meet a combined request.
-    replace(combined_puts, "PAUSE_S", 0.1)
+    replace(combined_calls, "PAUSE_S", 0.1)
     # These names have the host and the process id, so they would differ between runs.
     owner._names.get().process = "simulated"
     replace(crew, "new_process_name", lambda: f"simulated:{_ids.randbytes(3).hex()}")
