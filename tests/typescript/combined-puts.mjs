@@ -8,8 +8,8 @@ import { SimpulError } from "simpul";
 import { client, HANG_MS, internals, mockNode, NEVER, output, range, shorten, until } from "./helpers.mjs";
 
 // Otherwise the groups would depend on the speed of the machine.
-const { AGE_MS_MAX } = internals("cache/combined-puts");
-internals("cache/combined-puts").AGE_MS_MAX = Infinity;
+const { AGE_MS_MAX } = internals("cache/combined-calls");
+internals("cache/combined-calls").AGE_MS_MAX = Infinity;
 
 const refusal = (status, code, retry = "no") => [status, { code, detail: code, retry }];
 const UNKNOWN_OUTCOME = refusal(503, "store_timeout", "same-id");
@@ -113,7 +113,7 @@ for (const [name, put] of Object.entries(INVALID_PUTS)) {
 
 test("a put that finds an old group sends it without waiting for the event loop", async (t) => {
   const { sp, putAll, combined } = await offered(t);
-  shorten(t, "cache/combined-puts", "AGE_MS_MAX", AGE_MS_MAX);
+  shorten(t, "cache/combined-calls", "AGE_MS_MAX", AGE_MS_MAX);
   const clock = internals("common/clock");
   let time = clock.now();
   t.mock.method(clock, "now", () => time);
@@ -154,7 +154,7 @@ for (const [name, responses] of Object.entries(NOTHING_STORED)) {
 }
 
 test("puts are sent alone if a proxy finds their request too large, and combined again after a pause", async (t) => {
-  shorten(t, "cache/combined-puts", "PAUSE_MS", 0);
+  shorten(t, "cache/combined-calls", "PAUSE_MS", 0);
   const { cache, putAll, combined } = await offered(t, ({ body }) => body.puts?.[0].ttl_ms && [413, "Too large"]);
   await Promise.all([..."abc"].map((key) => cache.put(key, "x".repeat(1000), { ttlMs: 1 })));
   await putAll("def");

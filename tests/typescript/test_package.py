@@ -48,6 +48,7 @@ def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str,
     [
         "cache.mjs",
         "combined-puts.mjs",
+        "combined-rate-limits.mjs",
         "queue.mjs",
         "sagas.mjs",
         pytest.param("late-worker.mjs", marks=pytest.mark.release),

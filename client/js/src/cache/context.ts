@@ -1,8 +1,11 @@
 /** The components behind the cache of one client. */
 
 import type { Transport } from "../transport/transport";
+import { CombinedCalls } from "./combined-calls";
+import { RATE_LIMITS, type RateLimitFields } from "./combined-rate-limits";
 import { Filler } from "./filling";
 import type { LocalCache } from "./local-cache";
+import type { Verdict } from "./rate-receipt";
 import { CacheReader } from "./reader";
 import { SharedReads } from "./shared-reads";
 import { CacheWriter } from "./writer";
@@ -12,6 +15,7 @@ export class CacheContext {
   readonly sharedReads: SharedReads;
   readonly writer: CacheWriter;
   readonly filler: Filler;
+  readonly rateLimits: CombinedCalls<RateLimitFields, Verdict<number>>;
   private readonly tracked = new Set<Promise<unknown>>();
 
   constructor(
@@ -22,6 +26,7 @@ export class CacheContext {
     this.sharedReads = new SharedReads(transport, this.reader);
     this.writer = new CacheWriter(transport, local, this.sharedReads);
     this.filler = new Filler(transport, this.reader, this.writer);
+    this.rateLimits = new CombinedCalls(transport, RATE_LIMITS);
   }
 
   /** Makes `drain` wait for a call that sends several requests. */

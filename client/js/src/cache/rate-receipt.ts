@@ -20,10 +20,28 @@ interface Receipt {
   request: AdmissionRequest;
 }
 
-/** The receipt contains the key, and programs compare verdicts and send them to their users. So it is not enumerable. */
-export function attachReceipt(verdict: object, request: AdmissionRequest, admittedMs = 0): void {
-  const receipt: Receipt = { admitted_ms: admittedMs, request };
-  Object.defineProperty(verdict, "receipt", { value: JSON.stringify(receipt), writable: true, configurable: true });
+export interface VerdictResponse<Remaining> {
+  allowed: boolean;
+  remaining: Remaining;
+  retry_after_ms: number;
+  delay_ms?: number;
+  admitted_ms?: number | undefined;
+}
+
+export interface Verdict<Remaining> {
+  allowed: boolean;
+  remaining: Remaining;
+  retryAfterMs: number;
+}
+
+/** The result of a call, with a receipt if it is allowed. `request` is the call's JSON, with its id. */
+export function verdictOf<Remaining>(response: VerdictResponse<Remaining>, request: string): Verdict<Remaining> {
+  const { allowed, remaining, retry_after_ms, admitted_ms = 0 } = response;
+  const verdict = { allowed, remaining, retryAfterMs: retry_after_ms };
+  if (!allowed) return verdict;
+  // The receipt contains the key, and programs compare verdicts and send them to their users. So it is not enumerable.
+  const receipt = `{"admitted_ms":${admitted_ms},"request":${request}}`;
+  return Object.defineProperty(verdict, "receipt", { value: receipt, writable: true, configurable: true });
 }
 
 /** The receipt of a verdict. Anything else is taken for a receipt, and checked later. */

@@ -1,8 +1,8 @@
 /**
- * The retry policy for a request that combines several puts. `combined_exchange.py` has the same rules.
+ * The retry policy for a request that combines several calls. `combined_exchange.py` has the same rules.
  *
- * Its puts may be sent separately only if no attempt has stored them or ever will. Otherwise the whole request is
- * retried with its id: a put that is sent again under another id could overwrite a newer value.
+ * Its calls may be sent separately only if no attempt has stored them or ever will. Otherwise the whole request is
+ * retried with its id. Under another id, a put could overwrite a newer value, and a rate limit would count twice.
  */
 
 import { now } from "../common/clock";
@@ -12,14 +12,14 @@ import { noResponse, RetryPolicy } from "./retry-policy";
 
 /** Every node refuses such a request at every attempt. */
 const CONTENT_ERRORS = new Set(["body_not_json", "body_too_large", "field_invalid", "scope_missing"]);
-/** The response of a node that does not know combined puts. */
+/** The response of a node that does not know this combined form. */
 const EARLIER_RELEASE_ERRORS = new Set(["field_missing", "field_unknown"]);
 
-/** The request was refused, and no attempt has stored its puts. */
+/** The request was refused, and no attempt has stored its calls. */
 export class NothingStored extends Error {
   /** `leftMs` is the rest of the timeout. */
   constructor(readonly leftMs: number) {
-    super("The combined puts were refused.");
+    super("The combined calls were refused.");
   }
 }
 
