@@ -17,6 +17,7 @@ from tests.chaos.second_faults.scenarios import Scenario, scenario_of
 from tests.chaos.second_faults.steps import STAGE_S_MAX, Step
 from tests.chaos.second_faults.verdict import judge
 from tests.chaos.second_faults.workload import Workload
+from tests.harness.clients.counting_client import CountingClient
 from tests.harness.clients.traffic import consume_all
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT, wait_until
 
@@ -60,6 +61,14 @@ def _run_steps(steps: Iterable[Step], site: Deployment) -> None:
         step(site)
 
 
+def _combining_violations(calls: str, client: CountingClient, scenario: Scenario, site: Deployment) -> list[str]:
+    if scenario.setup.is_cluster and client.combined_sent:
+        return [f"{calls} were combined on a Redis Cluster"]
+    if site.combines_calls and not client.combined_stored:
+        return [f"no {calls} were combined"]
+    return []
+
+
 def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Result:
     try:
         workload.wait_for_progress("traffic")
@@ -89,6 +98,7 @@ def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Resul
         *publishes.violations("publishes", may_be_lost),
         *judge(workload.increments, workload.counted()).violations("increments", may_be_lost),
         *puts.violations("puts", may_be_lost),
+        *judge(workload.rate_limits.outcomes, workload.counted_rate_limits()).violations("rate limits", may_be_lost),
         *judge(workload.jobs, workload.finished_jobs()).violations("jobs", may_be_lost),
     ]
     is_reported = bool(node.get("/readyz").json.get("data_losses"))
@@ -102,10 +112,8 @@ def _run_here(scenario: Scenario, site: Deployment, workload: Workload) -> Resul
     if publishes.lost and not is_reported:
         violations.append("the status does not report the loss")
     writer = workload.puts.client
-    if scenario.setup.is_cluster and writer.combined_sent:
-        violations.append("puts were combined on a Redis Cluster")
-    if site.combines_puts and not writer.combined_stored:
-        violations.append("no puts were combined")
+    violations += _combining_violations("puts", writer, scenario, site)
+    violations += _combining_violations("rate limits", workload.rate_limits.client, scenario, site)
     violations += [f"{name} had two holders" for name in workload.locks.held_twice]
     locks_lost = workload.lost_locks()
     if scenario.keeps_locks and locks_lost:

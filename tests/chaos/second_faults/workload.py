@@ -1,4 +1,4 @@
-"""The programs of a scenario: the README's, a publisher in each client, cache writers and lock holders."""
+"""The programs of a scenario: the README's, a publisher in each client, cache writers, rate limits and lock holders."""
 
 import asyncio
 import itertools
@@ -16,6 +16,7 @@ from simpul import AsyncSimpul, Simpul, SimpulError
 
 from tests.chaos.second_faults.concurrent_locks import ConcurrentLocks
 from tests.chaos.second_faults.concurrent_puts import ConcurrentPuts, effects_of_puts
+from tests.chaos.second_faults.concurrent_rate_limits import ConcurrentRateLimits
 from tests.chaos.second_faults.deployment import Deployment
 from tests.chaos.second_faults.verdict import OK
 from tests.harness.support import ROOT, wait_until
@@ -36,6 +37,7 @@ class Workload:
         self.increments: Outcomes = {}
         self.jobs: Outcomes = {}
         self.puts = ConcurrentPuts(site.url, TIMEOUT_S)
+        self.rate_limits = ConcurrentRateLimits(site.url, TIMEOUT_S)
         self.locks = ConcurrentLocks(site.url, TIMEOUT_S)
         self.http_errors: list[str] = []
         """The codes that a client without retries got."""
@@ -60,6 +62,7 @@ class Workload:
             "http": (self._publish_http, self.publishes),
             "counter": (self._increment, self.increments),
             "puts": (self._put_concurrently, {}),
+            "limits": (self._limit_concurrently, {}),
             "locks": (self._lock_concurrently, {}),
             "day": (self._enqueue, self.jobs),
             "free": (self._lock, {}),
@@ -113,6 +116,9 @@ class Workload:
     def _put_concurrently(self, name: str) -> str:
         return asyncio.run_coroutine_threadsafe(self.puts.put_several(name), self._loop).result()
 
+    def _limit_concurrently(self, name: str) -> str:
+        return asyncio.run_coroutine_threadsafe(self.rate_limits.limit_several(name), self._loop).result()
+
     def _lock_concurrently(self, name: str) -> None:
         asyncio.run_coroutine_threadsafe(self.locks.hold_several(name), self._loop).result()
 
@@ -143,12 +149,16 @@ class Workload:
     def completed_calls(self) -> set[str]:
         """The names of the calls that have returned so far."""
         rival_puts = map(_rival_put, self.puts.overwritten.copy())
-        return {*self.publishes, *self.increments, *self.jobs, *self.puts.outcomes, *rival_puts}
+        concurrent_calls = {*self.puts.outcomes, *self.rate_limits.outcomes}
+        return {*self.publishes, *self.increments, *self.jobs, *concurrent_calls, *rival_puts}
 
     def counted(self) -> list[str]:
         """The name of each increment, as often as it took effect."""
         values = self._patient_client.get_many(list(self.increments), strong=True)
         return [name for name, value in values.items() for _ in range(value)]
+
+    def counted_rate_limits(self) -> list[str]:
+        return asyncio.run_coroutine_threadsafe(self.rate_limits.counted(), self._loop).result()
 
     def stored_puts(self, may_be_lost: set[str]) -> list[str]:
         """The key of each put, as often as it is known to have taken effect. A loss may undo the rival's puts."""
