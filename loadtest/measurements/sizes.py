@@ -4,11 +4,14 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any
 
+from simpul.transport.request_id import new_request_id
+
 from loadtest import bodies
 from loadtest.bodies import DATA
 from loadtest.caller import Caller
 from loadtest.rounds import table
 from loadtest.stage import Stage, new_name
+from simpul_server.limits import RATE_MAX
 from tests.harness.support import START_MOST_S, wait_until
 
 HOUR_MS = 3_600_000
@@ -69,6 +72,11 @@ def outcomes(ask: Ask, name: str, count: int) -> None:
         ask("/cache/put", **bodies.put(name))
 
 
+def rate_limit_outcomes(ask: Ask, name: str, count: int) -> None:
+    for _ in range(count):
+        ask("/cache/rate-limit", key=name, limit=RATE_MAX, per_ms=DAY_MS, request_id=new_request_id())
+
+
 def lock_outcomes(ask: Ask, name: str, count: int) -> None:
     for _ in range(count):
         ask("/lock/release", **bodies.release(ask("/lock/acquire", **bodies.acquire(name))))
@@ -85,6 +93,7 @@ OTHERS: dict[str, Fill] = {
     "a lock that is held": locks,
     "a value with a TTL": values,
     "the outcome of a put's request id": outcomes,
+    "the outcome of a rate limit's request id": rate_limit_outcomes,
     "the outcome of an acquire's request id": lock_outcomes,
 }
 
