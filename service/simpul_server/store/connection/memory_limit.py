@@ -58,11 +58,9 @@ class MemoryLimit:
         self.on_update: Callable[[], None] | None = None
         """The evictor's callback, which runs after each reading of memory use. It is None if nothing is evicted."""
 
-    @property
     def _refuses_new_work(self) -> bool:
         return self.level is not Level.NORMAL
 
-    @property
     def _has_room(self) -> bool:
         """Whether the bytes that were sent since memory use was last read leave room below the limit."""
         return self.meter.sent_since_poll < self._room
@@ -74,7 +72,7 @@ class MemoryLimit:
     @property
     def refusal(self) -> SimpulError | None:
         """The error for new work, if that is refused now."""
-        return self._refuse(self.percent_max, self._resumes_percent) if self._refuses_new_work else None
+        return self._refuse(self.percent_max, self._resumes_percent) if self._refuses_new_work() else None
 
     @property
     def points_above(self) -> float | None:
@@ -109,11 +107,11 @@ class MemoryLimit:
 
     async def wait_for_eviction(self) -> None:
         """Return when there is room below the limit, or `level` says that there is none."""
-        if self._refuses_new_work or self._has_room:
+        if self._refuses_new_work() or self._has_room():
             return
         with suppress(TimeoutError):
             async with asyncio.timeout(EVICTION_WAIT_S):
-                while not self._refuses_new_work and not self._has_room:
+                while not self._refuses_new_work() and not self._has_room():
                     had_room_at_last_poll = self._room > 0
                     if had_room_at_last_poll:  # otherwise the evictor is running, and reads the memory use itself
                         self.meter.poll()
@@ -138,7 +136,7 @@ class MemoryLimit:
     def _decide(self, *, eviction_may_make_room: bool) -> None:
         """Recompute the level, and wake the waiting writes. A refusal begins only if eviction cannot make room."""
         is_at_limit = self.meter.used >= self._limit_bytes()
-        awaits_eviction = eviction_may_make_room and not self._refuses_new_work
+        awaits_eviction = eviction_may_make_room and not self._refuses_new_work()
         self.level = self._level_at_limit() if is_at_limit and not awaits_eviction else Level.NORMAL
         self._room = self._limit_bytes() - self.meter.used
         self.eviction.update_limit(self._limit_bytes())
@@ -146,7 +144,7 @@ class MemoryLimit:
         self._changed.clear()
 
     def _limit_bytes(self) -> float:
-        percent = self._resumes_percent if self._refuses_new_work else self.percent_max
+        percent = self._resumes_percent if self._refuses_new_work() else self.percent_max
         return self.meter.bytes_of(percent) if self.meter.maxmemory else math.inf
 
     def _level_at_limit(self) -> Level:
