@@ -10,7 +10,7 @@ import django
 from tests.harness.manual_pages import page
 from tests.harness.support import ROOT
 
-SETTINGS, ENVIRON, CACHE, CACHALOT, TASKS, VIEWS, WORKER, ASYNC_TASK, RESULT, TESTS = (
+SETTINGS, ENVIRON, CACHE, CACHALOT, THROTTLES, REST_FRAMEWORK, TASKS, VIEWS, WORKER, ASYNC_TASK, RESULT, TESTS = (
     block.text for block in page("docs/guide/django.md").blocks
 )
 
