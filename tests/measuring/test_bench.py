@@ -21,6 +21,7 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
     [
         "coroutines",
         "calls",
+        "prefetch",
         "client",
         "replicas",
         "growth",
