@@ -25,6 +25,7 @@ NAMES = (
     "counters",
     "rate_limits",
     "jobs",
+    "prefetch",
     "bulk",
     "steps",
     "sleeps",
@@ -46,7 +47,7 @@ NAMES = (
     "cost",
     "middleware",
 )
-COMPARING = ("calls", "cost", "rate_limits", "replicas", "sleeps", "start")
+COMPARING = ("calls", "cost", "prefetch", "rate_limits", "replicas", "sleeps", "start")
 """The measurements that take --against."""
 PAGES = (ROOT / "docs" / "performance.md", ROOT / "loadtest" / "README.md")
 """The pages that --write updates. The tables of a measurement are on at most one of them."""
