@@ -7,13 +7,17 @@ from __future__ import annotations
 
 import hashlib
 import weakref
+from functools import partial
 
 import msgspec
 
 from simpul import api_types
 
-_receipts: dict[int, str] = {}
-"""By the `id` of a live verdict. Programs serialize verdicts for their users, and a receipt contains the key."""
+_admissions: dict[int, tuple[int, bytes, weakref.ref[WithReceipt]]] = {}
+"""By the `id` of a live verdict: the time of its admission, its request, and a reference that removes this entry.
+
+They are kept outside the verdict, because programs serialize verdicts for their users, and a request contains the key.
+"""
 
 
 class WithReceipt:
@@ -22,7 +26,10 @@ class WithReceipt:
     @property
     def receipt(self) -> str | None:
         """Text for `correct_rate_limit`, which contains the key. None if the call was refused."""
-        return _receipts.get(id(self)) or vars(self).get("receipt")
+        if (admission := _admissions.get(id(self))) is None:
+            return vars(self).get("receipt")
+        admitted_ms, request_body, _ = admission
+        return f'{{"admitted_ms":{admitted_ms},"request":{request_body.decode()}}}'
 
     @receipt.setter
     def receipt(self, value: str | None) -> None:
@@ -52,10 +59,9 @@ class _Receipt(msgspec.Struct):
 
 
 def attach_receipt(verdict: WithReceipt, request_body: bytes, admitted_ms: int | None) -> None:
-    receipt = msgspec.json.encode({"admitted_ms": admitted_ms or 0, "request": msgspec.Raw(request_body)})
-    _receipts[id(verdict)] = receipt.decode()
-    cleanup = weakref.finalize(verdict, _receipts.pop, id(verdict))
-    cleanup.atexit = False  # the program's exit handlers may still need the receipt
+    # The callback gets the dead reference, which `pop` takes as its default.
+    reference = weakref.ref(verdict, partial(_admissions.pop, id(verdict)))
+    _admissions[id(verdict)] = admitted_ms or 0, request_body, reference
 
 
 def corrections(receipt: str | None, cost: int, name: str | None) -> list[api_types.CorrectRateLimitRequest]:

@@ -123,9 +123,9 @@ def test_receipt_is_freed_with_its_verdict():
     verdict = RateVerdict(True, 1, 0)
     rate_receipt.attach_receipt(verdict, b"{}", 1)
     verdict_id = id(verdict)
-    assert verdict_id in rate_receipt._receipts
+    assert verdict_id in rate_receipt._admissions
     del verdict
-    assert verdict_id not in rate_receipt._receipts
+    assert verdict_id not in rate_receipt._admissions
 
 
 @pytest.mark.slow
