@@ -5,7 +5,8 @@ from collections.abc import Mapping
 
 from simpul_server.store.lua_build.lua_header import BundleError, Reply, values_of
 
-_REPLY = re.compile(r"\{ ([A-Z][A-Z_]+)\b")
+_REPLY = re.compile(r"\{ ([A-Z][A-Z_]+)\b(?!\s*=[^=])")
+_OPEN_END = re.compile(r"[\s,;]*unpack\s*\(")
 
 
 def check_replies(name: str, code: str, declared: Mapping[str, Reply]) -> None:
@@ -35,9 +36,9 @@ def _count(text: str) -> tuple[int, bool]:
             depth += 1
         elif character in ")}]":
             if depth == 0:
-                return count, text[last:at].strip(" ,\n").startswith("unpack(")
+                return count, bool(_OPEN_END.match(text, last, at))
             depth -= 1
-        elif character == "," and depth == 0:
-            # A comma after the last value only ends the line.
+        elif character in ",;" and depth == 0:
+            # A separator after the last value only ends the line.
             count, last = count + (text[at + 1 :].lstrip()[:1] != "}"), at
     return count, False

@@ -288,7 +288,7 @@ def test_a_folder_without_scripts_is_refused(tmp_path: Path) -> None:
         ("local one = 1", "local one = 1 + low", "one is neither a function nor a number or a text"),
         ("local one = 1", "local one, low = 1, 2", "defines low twice"),
         ("function More.", "function Other.", "defines Other.exists in another table than More"),
-        ("exists(key)", "exists(key, one)", "the local one shadows a function or constant"),
+        ("exists(key)", "exists(key, one)", "the local one shadows a constant"),
         ("return More", "", "ends with 'return More'"),
         ("== one", "== #KEYS", "exists uses KEYS or ARGV instead of a parameter"),
         ("== one", "== one and { FENCE_MISSING }", "replies FENCE_MISSING with 0 values"),

@@ -1,0 +1,164 @@
+"""Valid Lua gives the same value after the build as before it, or is refused with its true cause."""
+
+import re
+from pathlib import Path
+
+import pytest
+import redis
+
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.lua_header import BundleError
+from simpul_server.store.lua_build.source_map import LINE_IN_ERROR, source_line
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
+from tests.server.store.lua_build.lua_forms import ENCODINGS, FORMS, LAYOUTS, Form
+
+HEADER = """\
+--- noun.act: does something.
+-- Promises: nothing.
+-- KEYS: thing box
+-- ARGV:
+--   label: any text
+--   item+: one of many
+-- Replies:
+--   OK count: done
+-- Complexity: O(1)
+"""
+REQUIRE = 'local More = require("lib.more")\n'
+USES_ALL = "local _ = { KEYS.thing, KEYS.box, ARGV.label }\n"
+ARGUMENTS = (2, "the thing", "the lid", "the label", "an item")
+UNBUILT = b"""
+local KEYS, ARGV = { thing = KEYS[1], box = { lid = KEYS[2] } }, { label = ARGV[1] }
+local FIRST, OK = { item = 2 }, "ok"
+local function require()
+%s
+end
+%s
+"""
+"""Runs a module and a script as they are, with the values that the build would put in."""
+
+
+@pytest.fixture
+def root(tmp_path: Path) -> Path:
+    (tmp_path / "layout.toml").write_text("writes = 1\nreads = [1]\n")
+    (tmp_path / "keys.toml").write_text('[keys]\nthing = "anything"\nlid = "of a box"\n[groups]\nbox = "lid"\n')
+    (tmp_path / "noun").mkdir()
+    (tmp_path / "lib").mkdir()
+    return tmp_path
+
+
+@pytest.fixture
+def lua(servers: dict[str, RedisServer]) -> redis.Redis:
+    return servers[DEFAULT_FLAVOUR].kept_client()
+
+
+def sources_of(form: Form, layout: str = "as written") -> tuple[str, str]:
+    script = f"{USES_ALL}{form.script}\n"
+    module = f"local More = {{}}\nfunction More.twice(n)\n  return 2 * n\nend\n{form.module}\nreturn More\n"
+    return f"{HEADER}{REQUIRE}local _ = More.twice\n{LAYOUTS[layout](script)}", LAYOUTS[layout](module)
+
+
+def built(root: Path, script: bytes, module: bytes) -> str:
+    (root / "noun/act.lua").write_bytes(script)
+    (root / "lib/more.lua").write_bytes(module)
+    return bundle.build(root).scripts["noun.act"].source
+
+
+def built_form(root: Path, form: Form) -> str:
+    return built(root, *map(str.encode, sources_of(form)))
+
+
+@pytest.mark.parametrize("name", FORMS)
+def test_valid_lua_gives_the_same_value_before_and_after_the_build(root: Path, lua: redis.Redis, name: str) -> None:
+    variants = {layout: tuple(map(str.encode, sources_of(FORMS[name], layout))) for layout in LAYOUTS}
+    variants |= {encoding: tuple(map(save, sources_of(FORMS[name]))) for encoding, save in ENCODINGS.items()}
+    for variant, (script, module) in variants.items():
+        expected = lua.eval(UNBUILT % (module, script), *ARGUMENTS)
+        assert expected
+        assert lua.eval(built(root, script, module), *ARGUMENTS) == expected, variant
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+def test_byte_order_mark_does_not_change_the_built_script(root: Path, encoding: str) -> None:
+    form = Form("return 'é'")
+    assert built(root, *(text.encode(encoding) for text in sources_of(form))) == built_form(root, form)
+
+
+@pytest.mark.parametrize(
+    "line",
+    ["local More=require'lib.more'", "\tlocal More = require [[lib.more]]; --[[ a ]]", "--[[ a\n]] " + REQUIRE],
+)
+def test_require_may_have_any_form_on_its_line(root: Path, lua: redis.Redis, line: str) -> None:
+    script, module = sources_of(Form("return More.twice(2)"))
+    assert lua.eval(built(root, script.replace(REQUIRE, f"{line}\n").encode(), module.encode()), *ARGUMENTS) == 4
+
+
+@pytest.mark.parametrize("before", ["--- noun.act", "-- ARGV", "-- Complexity"])
+def test_block_comment_is_not_part_of_the_header(root: Path, before: str) -> None:
+    script, module = sources_of(Form("return 1"))
+    built(root, script.encode(), module.encode())
+    expected = bundle.build(root)
+    built(root, script.replace(before, f"--[[ a\nb ]]\n{before}").encode(), module.encode())
+    assert bundle.build(root) == expected
+
+
+def test_fence_is_checked_if_only_a_comment_mentions_it(root: Path) -> None:
+    (root / "keys.toml").write_text('[keys]\nfence = "the fence"\n[arguments]\nfence = "of the caller"\n')
+    (root / "lib/fence.lua").write_text("local Fence = {}\nfunction Fence.refusal() end\nreturn Fence\n")
+    script = HEADER.replace("thing box", "fence") + "return ARGV.label -- after KEYS.fence and ARGV.fence\n"
+    assert 'if redis.call("GET", KEYS[1]) ~= ARGV[1] then' in built(root, script.encode(), b"")
+
+
+def test_hidden_files_of_editors_are_not_scripts(root: Path) -> None:
+    (root / "noun/._act.lua").write_bytes(b"\0\5\26\7\xff")
+    (root / "noun/.#act.lua").symlink_to("user@host.1234")
+    assert built_form(root, Form("return 1"))
+
+
+@pytest.mark.parametrize(
+    ("form", "cause", "culprit"),
+    [
+        (Form("local MAX = 5\nreturn MAX"), "a name in capitals is a reply code", "local MAX"),
+        (Form("for\tOK=1,2 do end"), "a name in capitals is a reply code", "OK=1"),
+        (Form("", "local m = 0\nfunction More.count()\n  m=m+1\nend"), "assigns to m", "m=m+1"),
+        (Form("", "local m = 0\nfunction More.set(a)\n  m, a = 1, 2\nend"), "assigns to m", "m, a"),
+        (Form("", "local m = 0\nfunction More.get (a,\nm)\nend"), "the local m shadows", "More.get"),
+        (Form("", "function More:get()\nend"), "it has no methods", "More:get"),
+        (Form("", "--[[\n]]\nMore.all = {\n1 }"), "neither a function nor a number or a text", "More.all"),
+        (Form("", "function More.get() end do end"), "functions and constants only", "do end"),
+    ],
+)
+def test_lua_that_cannot_be_linked_is_refused_with_its_cause_and_line(
+    root: Path, form: Form, cause: str, culprit: str
+) -> None:
+    with pytest.raises(BundleError, match=cause) as refused:
+        built_form(root, form)
+    assert culprit in line_at(root, str(refused.value))
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        Form("local s = [[\n\n]] --[[\n\n]] .. 'a\\\nb'\nreturn s + nil -- here"),
+        Form(
+            "return More.fail()", "--[[\nfunction More.fail()\n]]\nMore.fail = function ()\n\treturn -{} -- here\nend"
+        ),
+        Form(
+            "return More.a(1)",
+            "function More.a(n)\n  return n and More.b() or -{} -- here\nend\nfunction More.b() return More.a() end",
+        ),
+        Form("return More.open()", "function More.open()\n  return (1 +\nend -- here\nfunction More.other()\nend"),
+        Form("return More.open()", "function More.open()\n  return 'a) -- here\nend"),
+    ],
+    ids=["script", "module", "functions that call each other", "unclosed parenthesis", "unclosed string"],
+)
+def test_error_from_redis_maps_to_its_source_line(root: Path, lua: redis.Redis, form: Form) -> None:
+    source = built_form(root, form)
+    with pytest.raises(redis.ResponseError) as failed:
+        lua.eval(source, *ARGUMENTS)
+    line = int(LINE_IN_ERROR.findall(str(failed.value))[0])
+    assert line_at(root, str(source_line(source, line, root))).endswith("-- here")
+
+
+def line_at(root: Path, text_with_location: str) -> str:
+    [(file, line)] = re.findall(r"lua/(\S+):(\d+)", text_with_location)
+    return (root / file).read_text().split("\n")[int(line) - 1]
