@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Mapping
 from typing import Any
 
+import msgspec
+
 from simpul_server.cache.near.reading import parsed
 from tests.lua.runner.base import CHANNEL, BaseRunner, Reply
 
@@ -75,8 +77,9 @@ class CacheCalls(BaseRunner):
     def rate_limit_combined(self, *calls: tuple[str, int, int], per_ms: int, **args: Any) -> Reply:
         """Key, limit and cost of each call."""
         first, *more = (key for key, _, _ in calls)
-        items = [{"limit": limit, "per_ms": per_ms, "cost": cost} for _, limit, cost in calls]
-        return self.call("cache.rate_limit_combined", first, more_keys=more, items=items, **args)
+        numbers = [number for _, limit, cost in calls for number in (limit, per_ms, cost)]
+        packed = msgspec.msgpack.encode(numbers)
+        return self.call("cache.rate_limit_combined", first, more_keys=more, calls=packed, **args)
 
     def get_or_lease(
         self, key: str, fill_ms: int = 5_000, stale_ms: int = 0, *, early: int = 0, nonce: str = "a1"
