@@ -7,7 +7,8 @@ export function checkOptions<Options extends object>(options: Options, known: re
   if (typeof options !== "object" || options === null) {
     throw new TypeError(`options: expected an object with any of ${known.join(", ")}, but got ${typeof options}`);
   }
-  for (const [name, value] of Object.entries(options) as [string, unknown][]) {
+  for (const name of Object.keys(options)) {
+    const value: unknown = options[name as keyof Options];
     if (!known.includes(name as keyof Options)) {
       throw new TypeError(`${name} is not a valid option. Valid options: ${known.join(", ")}`);
     }
