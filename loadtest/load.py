@@ -36,10 +36,10 @@ class Load(NamedTuple):
     p99_ms: float
 
 
-def wrk(url: str, script: str, *arguments: Any) -> Load:
+def wrk(url: str, script: str, *arguments: Any, connections: int = CONNECTIONS) -> Load:
     """Arguments other than text are passed as JSON."""
     texts = [one if isinstance(one, str) else json.dumps(one, separators=(",", ":")) for one in arguments]
-    command = [program("wrk"), "-t1", f"-c{CONNECTIONS}", "-d1s", "-s", f"{SCRIPTS}/{script}.lua", url, "--", *texts]
+    command = [program("wrk"), "-t1", f"-c{connections}", "-d1s", "-s", f"{SCRIPTS}/{script}.lua", url, "--", *texts]
     env = {**os.environ, "LUA_PATH": f"{SCRIPTS}/?.lua;;"}
     ran = subprocess.run(command, env=env, capture_output=True, text=True, check=False)
     if ran.returncode:

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from urllib.request import urlopen
 
-from loadtest.load import CONNECTIONS, wrk
+from loadtest.load import wrk
 from loadtest.measurements import lone_rate_limits
 from loadtest.measurements.counters import AsyncClients
 from loadtest.peers import node_program
@@ -28,6 +28,8 @@ NODE_ROWS = {
     "Node, 32 callers, all refused": ("refused:32", 4_800),
 }
 """The work, and the calls in a round."""
+FASTIFY_ROWS = {"Fastify, 32 connections of wrk": 32, "Fastify, saturated by 128 connections": 128}
+"""With 32 connections, the site on Simpul still waits for the node for a quarter of the time."""
 PYTHON_ROWS = {"asyncio, 1 caller · `limits`": 1, "asyncio, 32 callers": 32}
 
 
@@ -44,17 +46,17 @@ def node_rows(stage: Stage) -> Iterator[list[str]]:
         yield compare(stage, title, partial(ours[work], calls), partial(peer[work], calls))
 
 
-def requests_per_s(url: str) -> float:
-    """Saturates the site. wrk leaves requests in flight, which may be counted in this round or in the next."""
+def requests_per_s(url: str, connections: int) -> float:
+    """wrk leaves requests in flight, which may be counted in this round or in the next."""
 
     def counted() -> int:
         with urlopen(f"{url}/counted", timeout=DEADLINE_S) as response:  # noqa: S310
             return int(json.load(response))
 
     before = counted()
-    load = wrk(url, "fixed", "GET", "/")
+    load = wrk(url, "fixed", "GET", "/", connections=connections)
     calls = counted() - before
-    if not load.requests <= calls <= load.requests + 2 * CONNECTIONS:
+    if not load.requests <= calls <= load.requests + 2 * connections:
         raise BenchError(f"the site served {load.requests} requests, but its rate limit counted {calls}")
     return load.per_s
 
@@ -63,8 +65,9 @@ def fastify_rows(stage: Stage) -> Iterator[list[str]]:
     program("wrk")
     node_program.require("Fastify")
     peer, ours = (node_program.serve(stage, "node_fastify.cjs", name) for name in (NODE_PEER, "Simpul"))
-    title = "Fastify, saturated by wrk"
-    yield compare(stage, title, partial(requests_per_s, ours), partial(requests_per_s, peer), rounds=10)
+    for title, connections in FASTIFY_ROWS.items():
+        ours_round, peer_round = (partial(requests_per_s, url, connections) for url in (ours, peer))
+        yield compare(stage, title, ours_round, peer_round, rounds=10)
 
 
 def python_rows(stage: Stage) -> Iterator[list[str]]:
