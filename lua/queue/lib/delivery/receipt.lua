@@ -45,7 +45,8 @@ function Receipt.check(queue, id, latest, visible_at, delivery, generation, curr
       return has_its_time and RECEIPT_EXPIRED or RECEIPT_SUPERSEDED
     end
   end
-  if visible_at and visible_at - queue.now_ms > 0 then
+  local is_in_flight = visible_at and visible_at - queue.now_ms > 0
+  if is_in_flight then
     return OK
   end
   return (latest or redis.call("HEXISTS", queue.messages, id) == 1) and RECEIPT_EXPIRED or ALREADY_ACKED

@@ -20,7 +20,8 @@ function Subscription.idle_state(queue)
     return false, math.huge
   end
   local ends_at = math.max(config.subscribed_ms, tonumber(redis.call("HGET", queue.flow, "used_ms") or 0)) + config.idle_ms
-  if ends_at > now_ms and not config.is_leaving then
+  local is_idle = ends_at <= now_ms
+  if not is_idle and not config.is_leaving then
     return false, ends_at
   end
   return true, now_ms + math.min(config.idle_ms, 1000)

@@ -46,7 +46,8 @@ end
 
 -- Wakes one consumer for each deliverable message that is not yet reserved. It drops consumers whose session has expired.
 function WaitingConsumers.wake(queue)
-  if not queue.packed_settings or redis.call("EXISTS", queue.waiting_consumers) == 0 then
+  local has_waiting_consumers = queue.packed_settings and redis.call("EXISTS", queue.waiting_consumers) == 1
+  if not has_waiting_consumers then
     return
   end
   local now_ms = queue.now_ms
@@ -82,7 +83,8 @@ function WaitingConsumers.settle(queue, consumer_id, session_ms, has_taken)
   if consumer_id == "" then
     return
   end
-  if has_taken or session_ms == 0 then
+  local stops_waiting = has_taken or session_ms == 0
+  if stops_waiting then
     if redis.call("ZREM", queue.waiting_consumers, consumer_id) == 1 and not has_taken then -- rare
       WaitingConsumers.wake(queue)
     end

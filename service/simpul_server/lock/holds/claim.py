@@ -272,14 +272,18 @@ class Claim:
             places = await leave_queues(self._context, locks, owner=self._owner, waiter=self._waiter)
             self.positions.update({lock.lock: place for lock, place in zip(locks, places, strict=False) if place})
 
+    def _needs_rollback(self) -> bool:
+        """Whether Redis may have a grant or wait queue entries of this request."""
+        return bool(self.taken) or self.is_next_group_pending
+
     def roll_back_later(self) -> None:
         """Start the rollback in the background, because the client has disconnected or the outcome is unknown."""
-        if self.taken or self.is_next_group_pending:
+        if self._needs_rollback():
             self._context.waiting.rollbacks.start(self._withdraw_all())
 
     async def roll_back(self, because: SimpulError | None = None) -> None:
         """Release all grants and leave all wait queues. Raises OutcomeUnknown if a lock may still be held."""
-        if (self.taken or self.is_next_group_pending) and not await self._withdraw_all():
+        if self._needs_rollback() and not await self._withdraw_all():
             raise OutcomeUnknown(reason=_ROLLBACK_FAILED) from because
 
     async def _withdraw_all(self) -> bool:

@@ -21,7 +21,8 @@ async def is_aof_incomplete(send: Send, info: Mapping[str, str]) -> bool:
     lacks_base = info.get("aof_base_size") == "0"
     if not lacks_base or not (is_pending or has_failed):
         return False
-    if info.get("aof_current_size") == "0":
+    is_file_empty = info.get("aof_current_size") == "0"
+    if is_file_empty:
         return True
     # A server that started empty with `appendonly yes` has no base size either, although its file is complete. Its
     # first routine rewrite is recognized by the size of the file, or else by the commands that the server has run.

@@ -166,7 +166,8 @@ class Offers:
     @property
     def notes(self) -> list[str]:
         """What `simpul check` points out besides the risks. Nodes do not warn of it."""
-        if self.info.get("maxmemory") != "0":
+        has_unlimited_memory = self.info.get("maxmemory") == "0"
+        if not has_unlimited_memory:
             return []
         effect = "publishes and puts can fill the memory of the machine, and locks and consumers then stop with Redis"
         return [f"no maxmemory: {effect}. {advice.SET_MAXMEMORY}"]
