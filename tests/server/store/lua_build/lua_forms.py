@@ -114,6 +114,11 @@ FORMS = {
         "local function text(value) return tostring(value) end\n"
         "function More.rare_kind(tostring)\n  if tostring then -- rare\n    return text(2)\n  end\nend",
     ),
+    "global that is read before a local hides it": Form(
+        "local before, type_ = type(1), 2\nlocal type = type('')\nlocal server = { type = type, [type] = 1 }\n"
+        "return { before, type_, server.type, server.string, More.kind(true) }",
+        "function More.kind(value) return type(value) end",
+    ),
     "local with the name of a private function": Form(
         "return More.sum(1)",
         "local function step() return 10 end\nlocal function far() return step() end\nfunction More.sum (step)\n"

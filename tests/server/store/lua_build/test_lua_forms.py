@@ -108,6 +108,22 @@ def test_fence_is_checked_if_only_a_comment_mentions_it(root: Path) -> None:
     assert 'if redis.call("GET", KEYS[1]) ~= ARGV[1] then' in built(root, script.encode(), b"")
 
 
+@pytest.mark.parametrize("line", ["local type = type", "local type = _G.type or type", "local function f(type) end"])
+def test_local_with_the_name_of_a_global_does_not_move_functions_to_the_fast_path(root: Path, line: str) -> None:
+    script = f"{line}\nif ARGV.label then\n  return 'fast'\nend\nreturn More.kind(1)"
+    source = built_form(root, Form(script, "function More.kind(value) return type(value) end"))
+    assert source.index("'fast'") < source.index("More_kind")
+
+
+def test_wrapper_of_redis_gets_the_commands_of_modules(root: Path, lua: redis.Redis) -> None:
+    script = (
+        "local real, count = redis, 0\n"
+        "local redis = { call = function(...) count = count + 1 return real.call(...) end }\n"
+        "More.ping()\nreturn count"
+    )
+    assert lua.eval(built_form(root, Form(script, "function More.ping() redis.call('PING') end")), *ARGUMENTS) == 1
+
+
 def test_hidden_files_of_editors_are_not_scripts(root: Path) -> None:
     (root / "noun/._act.lua").write_bytes(b"\0\5\26\7\xff")
     (root / "noun/.#act.lua").symlink_to("user@host.1234")
@@ -146,10 +162,11 @@ def test_lua_that_cannot_be_linked_is_refused_with_its_cause_and_line(
             "return More.a(1)",
             "function More.a(n)\n  return n and More.b() or -{} -- here\nend\nfunction More.b() return More.a() end",
         ),
+        Form("local type = 1\nreturn -{ type } -- here"),
         Form("return More.open()", "function More.open()\n  return (1 +\nend -- here\nfunction More.other()\nend"),
         Form("return More.open()", "function More.open()\n  return 'a) -- here\nend"),
     ],
-    ids=["script", "module", "functions that call each other", "unclosed parenthesis", "unclosed string"],
+    ids=["script", "module", "mutual calls", "hidden global", "unclosed parenthesis", "unclosed string"],
 )
 def test_error_from_redis_maps_to_its_source_line(root: Path, lua: redis.Redis, form: Form) -> None:
     source = built_form(root, form)
