@@ -23,10 +23,12 @@ _ANY_TEXT_OR_COMMENT = re.compile(
 """Also matches a form feed or a vertical tab in code."""
 _MARKS_OF_OTHER_FORMS = ("[[", "[=", "\\\n", "\f", "\v")
 """In ASCII text without these, all strings and comments are plain already."""
+_KEYWORDS = "and|break|do|else|elseif|end|false|for|function|if|in|local|nil|not|or|repeat|return|then|true|until|while"
 _REFERENCE = re.compile(
     rf"""(?=[-"'.:0-9A-Z])(?:
         (?P<skipped> {TEXT_OR_COMMENT.pattern} | \.\.+ | (?<!\w)\d+\.(?!\.) )
-      | (?: (?P<table>KEYS|ARGV|FIRST) {GAP} \[ {GAP} ["'](?P<index>[a-z_]\w*)["'] {GAP} \]
+      | (?: (?<!\w) (?P<table>KEYS|ARGV|FIRST) {GAP} \[ {GAP} ["'](?!(?:{_KEYWORDS})\b)
+            (?P<index>[a-z_]\w*)["'] {GAP} \]
           | (?P<name>[A-Z]\w*+) (?: {GAP} \. {GAP} (?P<field>[A-Za-z_]\w*+) )? )
         (?P<before_operator> {GAP} (?=[.:=[]) )?
       | (?P<dot>[.:]) (?=[-\s]) {GAP} (?=[A-Za-z_])

@@ -95,6 +95,15 @@ FORMS = {
         "More.a, More.b = 'a, \"b\"', [[c\nd]]\nMore.c = '--'",
     ),
     "names of the header": Form("return { KEYS['thing'], ARGV[\"label\"]:upper(), KEYS.box.lid, FIRST.item..'' }"),
+    "fields that resemble names of the header": Form(
+        "local myKEYS = { ['end'] = 1 }\nlocal t = { ARGV = myKEYS }\n"
+        "return { myKEYS['end'], t.ARGV['end'], KEYS['end'] or 2 }"
+    ),
+    "statements that begin with a constant": Form(
+        "local n = 0\nlocal function count() n = n + 1 end\nlocal f = count\n"
+        "More.text:gsub('.', f)\nOK:gsub('.', f)\nreturn n",
+        "More.text = 'abc'",
+    ),
     "fields in capitals": Form("local t = { GET = 1, OK = 2, KEYS = { a = 3 } }\nreturn t.GET + t.OK + t.KEYS.a"),
     "field of redis in capitals": Form("return redis.LOG_WARNING"),
     "keys with the names of constants": Form(

@@ -124,6 +124,21 @@ def test_wrapper_of_redis_gets_the_commands_of_modules(root: Path, lua: redis.Re
     assert lua.eval(built_form(root, Form(script, "function More.ping() redis.call('PING') end")), *ARGUMENTS) == 1
 
 
+def test_name_of_the_header_is_resolved_in_the_table_of_globals(root: Path, lua: redis.Redis) -> None:
+    assert lua.eval(built_form(root, Form("return _G.ARGV.label == ARGV.label")), *ARGUMENTS) == 1
+
+
+def test_optional_argument_can_be_assigned_to_and_begin_a_statement(root: Path, lua: redis.Redis) -> None:
+    form = Form(
+        "local t = { ARGV.limit, a = 1 }\nARGV.limit = t[1] .. 0\nARGV.limit, t.a = ARGV.limit .. 1, 2\n"
+        "ARGV.limit:gsub('.', function() t.a = t.a + 1 end)\nreturn { ARGV.limit, t.a }"
+    )
+    for layout in LAYOUTS:
+        script, module = sources_of(form, layout)
+        source = built(root, script.replace("item+", "limit=7").encode(), module.encode())
+        assert lua.eval(source, *ARGUMENTS[:-1]) == [b"701", 5], layout
+
+
 def test_hidden_files_of_editors_are_not_scripts(root: Path) -> None:
     (root / "noun/._act.lua").write_bytes(b"\0\5\26\7\xff")
     (root / "noun/.#act.lua").symlink_to("user@host.1234")
@@ -138,6 +153,7 @@ def test_hidden_files_of_editors_are_not_scripts(root: Path) -> None:
         (Form("", "local m = 0\nfunction More.count()\n  m=m+1\nend"), "assigns to m", "m=m+1"),
         (Form("", "local m = 0\nfunction More.set(a)\n  m, a = 1, 2\nend"), "assigns to m", "m, a"),
         (Form("", "local m = 0\nfunction More.get (a,\nm)\nend"), "the local m shadows", "More.get"),
+        (Form("KEYS.box.lid = 1"), "is not a variable", "KEYS.box.lid"),
         (Form("", "function More:get()\nend"), "it has no methods", "More:get"),
         (Form("", "--[[\n]]\nMore.all = {\n1 }"), "neither a function nor a number or a text", "More.all"),
         (Form("", "function More.get() end do end"), "functions and constants only", "do end"),
