@@ -139,6 +139,24 @@ def test_optional_argument_can_be_assigned_to_and_begin_a_statement(root: Path, 
         assert lua.eval(source, *ARGUMENTS[:-1]) == [b"701", 5], layout
 
 
+@pytest.mark.parametrize(
+    "module",
+    [
+        "local function one() return 1 end\n  local all = { 7 }\nfunction More.get() return all[one()] end",
+        "local function one() return 1 end local all = { 7 }\nfunction More.get() return all[1] end",
+        "local function one() return 1 end\n\n local n = 0\nfunction More.get()\n  n = n + one()\n  return n\nend",
+        "function More.get() return 1 end -- a\n  local ping = 'PING'\n  -- b\n  redis.call(ping)",
+    ],
+    ids=["table", "same line", "variable", "call"],
+)
+def test_indented_statement_after_a_function_is_linked_with_it(root: Path, lua: redis.Redis, module: str) -> None:
+    """Up to 0.15.0, the build took such a statement for a part of the function."""
+    form = Form("return { More.get(), More.get() }", module)
+    script_source, module_source = map(str.encode, sources_of(form))
+    expected = lua.eval(UNBUILT % (module_source, script_source), *ARGUMENTS)
+    assert lua.eval(built_form(root, form), *ARGUMENTS) == expected
+
+
 def test_hidden_files_of_editors_are_not_scripts(root: Path) -> None:
     (root / "noun/._act.lua").write_bytes(b"\0\5\26\7\xff")
     (root / "noun/.#act.lua").symlink_to("user@host.1234")
@@ -156,7 +174,7 @@ def test_hidden_files_of_editors_are_not_scripts(root: Path) -> None:
         (Form("KEYS.box.lid = 1"), "is not a variable", "KEYS.box.lid"),
         (Form("", "function More:get()\nend"), "it has no methods", "More:get"),
         (Form("", "--[[\n]]\nMore.all = {\n1 }"), "neither a function nor a number or a text", "More.all"),
-        (Form("", "function More.get() end do end"), "functions and constants only", "do end"),
+        (Form("", "function More.get() end\ndo end"), "functions and constants only", "do end"),
     ],
 )
 def test_lua_that_cannot_be_linked_is_refused_with_its_cause_and_line(
@@ -178,11 +196,12 @@ def test_lua_that_cannot_be_linked_is_refused_with_its_cause_and_line(
             "return More.a(1)",
             "function More.a(n)\n  return n and More.b() or -{} -- here\nend\nfunction More.b() return More.a() end",
         ),
+        Form("return More.get()", "function More.get()\nend -- a\n\n  -- b\n  local a = 1 local b = -{} -- here"),
         Form("local type = 1\nreturn -{ type } -- here"),
         Form("return More.open()", "function More.open()\n  return (1 +\nend -- here\nfunction More.other()\nend"),
         Form("return More.open()", "function More.open()\n  return 'a) -- here\nend"),
     ],
-    ids=["script", "module", "mutual calls", "hidden global", "unclosed parenthesis", "unclosed string"],
+    ids=["script", "module", "mutual calls", "appendix", "hidden global", "unclosed parenthesis", "unclosed string"],
 )
 def test_error_from_redis_maps_to_its_source_line(root: Path, lua: redis.Redis, form: Form) -> None:
     source = built_form(root, form)
