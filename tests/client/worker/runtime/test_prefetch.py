@@ -56,7 +56,8 @@ class Backlog:
         self._deliveries = Deliveries(client, client._workers[0], SimpleNamespace(add=lambda *_: None))
         dispatcher = Dispatcher(self._deliveries, self, Tasks)
         async with asyncio.TaskGroup() as group:
-            loops = [group.create_task(dispatcher.dispatch(self)), group.create_task(dispatcher.requeue_stuck())]
+            coroutines = [dispatcher.dispatch(self), dispatcher.requeue_stuck(), dispatcher.watch_running(leases=None)]
+            loops = [group.create_task(coroutine) for coroutine in coroutines]
             await asyncio.sleep(seconds)
             dispatcher.handlers.end()
             for loop in loops:
@@ -146,3 +147,14 @@ async def test_worker_that_is_never_idle_keeps_its_slots_busy():
     backlog = Backlog(round_trip_s=0.03)
     await backlog.work(1, lambda _: asyncio.sleep(0.02))
     assert backlog.handled > 0.9 * CONCURRENCY / 0.02
+
+
+@pytest.mark.parametrize(("hung_jobs", "takes_s"), [(9, 1), (11, 0.3), (15, 0.15)])
+async def test_hung_jobs_do_not_keep_a_worker_from_filling_its_free_slots(hung_jobs, takes_s):
+    """The hung jobs alone are more than half of what a worker wants to hold at this pace.
+
+    The worker notices within 0.2 s that no function ends.
+    """
+    backlog = Backlog()
+    await backlog.work(10 * (takes_s + 0.25), lambda number: asyncio.sleep(60 if number <= hung_jobs else takes_s))
+    assert backlog.handled >= 10 * (CONCURRENCY - hung_jobs)
