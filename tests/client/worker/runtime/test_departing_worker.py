@@ -10,6 +10,7 @@ from contextlib import contextmanager
 
 import pytest
 from simpul import Message, Retry, Simpul
+from simpul.worker.pipeline.dispatcher import Dispatcher
 from simpul.worker.pipeline.pace import Pace
 
 from tests.harness.clients.client_clock import LEASE_S
@@ -49,6 +50,7 @@ def test_worker_can_stop_at_any_moment_without_losing_or_repeating_messages(
     renew_early(monkeypatch.setattr)
     # However slow the machine is, the worker has prefetched some messages, and keeps them until it stops.
     monkeypatch.setattr(Pace, "add", lambda pace, _: setattr(pace, "per_s", 100))
+    monkeypatch.setattr(Dispatcher, "_fetch_count", Dispatcher._room)
     monkeypatch.setattr("simpul.worker.pipeline.dispatcher.STUCK_S", LEASE_S)
     topic, begun, has_ended = sp.topic(name()), Counter[int](), threading.Event()
     # Several threads can get there at once. These are never released, so only the first one passes.
