@@ -141,6 +141,7 @@ def test_working_cluster_limits_each_user(recipe: Recipe, node: NodeProcess, tmp
         assert WARNING not in service.log.read_text()
 
 
+@pytest.mark.first_cases(6)
 @each_client
 @pytest.mark.parametrize(
     "mistake",
@@ -222,7 +223,7 @@ def test_error_page_of_a_proxy_lifts_the_limit_and_later_calls_are_not_retried(
         assert sum(b"later-user" in request.body for request in proxy.requests) <= 3
 
 
-@pytest.mark.first_cases(1)
+@pytest.mark.release
 @each_recipe
 def test_nearly_full_redis_lifts_a_long_window_only_for_new_keys(
     recipe: Recipe, server: RedisServer, tmp_path: Path
