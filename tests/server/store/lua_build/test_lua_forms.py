@@ -115,6 +115,15 @@ def test_local_with_the_name_of_a_global_does_not_move_functions_to_the_fast_pat
     assert source.index("'fast'") < source.index("More_kind")
 
 
+def test_local_with_the_name_of_a_global_does_not_move_functions_out_of_a_rare_branch(root: Path) -> None:
+    module = (
+        "local function far(n) return type(n) end\n"
+        "function More.kind(n)\n  local type = type\n  if type(n) then -- rare\n    return far(n)\n  end\nend"
+    )
+    source = built_form(root, Form("return More.kind(1)", module))
+    assert source.index("-- rare") < source.index("More_far")
+
+
 def test_wrapper_of_redis_gets_the_commands_of_modules(root: Path, lua: redis.Redis) -> None:
     script = (
         "local real, count = redis, 0\n"
