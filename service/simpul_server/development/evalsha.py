@@ -29,7 +29,13 @@ from simpul_server.keys import (
     Partition,
     key_form,
 )
-from simpul_server.limits import LEASE_MS_DEFAULT, LOCK_WAIT_S_DEFAULT, NAME_BYTES_MAX, VISIBILITY_MS_DEFAULT
+from simpul_server.limits import (
+    LEASE_MS_DEFAULT,
+    LOCK_WAIT_S_DEFAULT,
+    NAME_BYTES_MAX,
+    PER_MS_MAX,
+    VISIBILITY_MS_DEFAULT,
+)
 from simpul_server.lock.waiting.parked_requests import SESSION_MS
 from simpul_server.queue.delivery import receipt_format
 from simpul_server.queue.delivery.receipt_format import ReceiptParts
@@ -66,7 +72,7 @@ _JSON_ARGS = ("data", "value")
 _AUTOMATIC_ARGS = frozenset(
     (
         *("fence", "fingerprint", "fingerprints", "keep_ms", "channel", "wake_channel"),
-        *("floor", "highest_token", "latest_ms", "operation", "payload"),
+        *("floor", "highest_token", "latest_ms", "operation", "payload", "calls"),
     )
 )
 """Arguments that the user does not give."""
@@ -74,6 +80,12 @@ _ALIASES = {"token": "tokens", "taker": "consumer_id"}
 """Other names of arguments, for scripts that have no argument with the first name."""
 _OF_MESSAGE = ("id", "delay_ms", "data")
 """These may be given for each of several messages if the script takes a `batch`."""
+_OF_RATE_LIMIT = {
+    "limit": "how much a window admits",
+    "per_ms": "length of the window, ms",
+    "cost": "how much to admit, at most the limit",
+}
+"""The numbers of each call in the argument `calls`, in order."""
 _OFFLINE_GENERATION = 1
 
 _DEFAULTS: Mapping[str, str] = {
@@ -134,6 +146,8 @@ def invocation(
     keys = Keys(config.cluster_name)
     group = _group(script, keys, given) if script.name == APPLY.name else None
     places = _places(script, keys, given) if group is None else [_place_of_group(group, given)]
+    if _has_counts(script):
+        places = _places_of_counts(places, given.get("per_ms", []))
     partition = places[0].partition
     offline = Standing(open_fence(_OFFLINE_GENERATION, script_set.version), "", "")
     standing = read(partition) if read else offline
@@ -184,6 +198,8 @@ def usage(script: LuaScript) -> str:
         default = _default(argument)
         shown = f"{argument.name}=…" if default is None else f"[{argument.name}={default}]"
         lines.append(f"  {shown:<28} {argument.about}")
+    for field in _rate_limit_fields(script):
+        lines.append(f"  {field + '=…':<28} {_OF_RATE_LIMIT[field]}")
     if _takes_receipt(script):
         lines.append(f"  {'receipt=…':<28} stands for {', '.join(_RECEIPT_PARTS)}")
     if _has_outcome(script):
@@ -197,12 +213,15 @@ def _parse(script: LuaScript, words: Iterable[str]) -> dict[str, list[str]]:
     arguments = {argument.name: argument for argument in script.args}
     accepted = {place, *arguments, *(["receipt"] if _takes_receipt(script) else [])}
     accepted |= {"request_id"} if _has_outcome(script) else set()
+    accepted.update(_rate_limit_fields(script))
     repeating = {place} if _has_several_places(script) else set()
     repeating |= {name for name, argument in arguments.items() if argument.repeats}
     if repeating & set(_RECEIPT_PARTS):
         repeating.add("receipt")
     if "batch" in arguments:
         repeating.update(_OF_MESSAGE)
+    if "calls" in arguments:
+        repeating.update(_OF_RATE_LIMIT)
     given: dict[str, list[str]] = {}
     for word in words:
         field, equals, value = word.partition("=")
@@ -218,6 +237,8 @@ def _parse(script: LuaScript, words: Iterable[str]) -> dict[str, list[str]]:
         _split_receipts(script, given)
     if "batch" in arguments and any(len(given.get(field, ())) > 1 for field in _OF_MESSAGE):
         _pack_messages(script, given)
+    if "calls" in arguments:
+        _pack_rate_limits(script, given)
     return given
 
 
@@ -227,6 +248,15 @@ def _pack_messages(script: LuaScript, given: dict[str, list[str]]) -> None:
         raise _misuse(script, "each message needs an id and data")
     messages = zip_longest(ids, delays, payloads, fillvalue="0")
     given["batch"] = _texts([msgspec.msgpack.encode([value for message in messages for value in message])])
+
+
+def _pack_rate_limits(script: LuaScript, given: dict[str, list[str]]) -> None:
+    calls = list(zip_longest(*(given.get(field, []) for field in _OF_RATE_LIMIT), fillvalue=""))
+    numbers = [number for call in calls for number in call]
+    are_numbers = all(number.isdecimal() and len(number) <= len(str(PER_MS_MAX)) for number in numbers)
+    if not are_numbers or len(calls) != len(given.get("key", ())):
+        raise _misuse(script, "each key needs limit, per_ms and cost, as whole numbers")
+    given["calls"] = _texts([msgspec.msgpack.encode([int(number) for number in numbers])])
 
 
 def _split_receipts(script: LuaScript, given: dict[str, list[str]]) -> None:
@@ -269,6 +299,15 @@ def _places(script: LuaScript, keys: Keys, given: Mapping[str, list[str]]) -> li
                 f"one call acts in one partition",
             )
     return places
+
+
+def _places_of_counts(places: list[Place], windows_ms: list[str]) -> list[Place]:
+    """The count of a rate limit is in the partition of its key, but its name begins with the length of its window."""
+    counts = [
+        place._replace(name=b"%b:%b" % (per_ms.encode("utf-8", "surrogateescape"), place.name))
+        for place, per_ms in zip(places, windows_ms, strict=False)
+    ]
+    return counts + places[len(counts) :]
 
 
 def _keys(script: LuaScript, places: list[Place], job_places: list[Place]) -> tuple[bytes, ...]:
@@ -362,6 +401,18 @@ def _place_field(script: LuaScript) -> str:
 
 def _has_outcome(script: LuaScript) -> bool:
     return any(key.name == "outcome" for key in script.keys)
+
+
+def _has_counts(script: LuaScript) -> bool:
+    return any(key.name == "rate_window" for key in script.keys)
+
+
+def _rate_limit_fields(script: LuaScript) -> list[str]:
+    """The fields that a script of rate limits needs for its keys or for `calls`, but does not have as arguments."""
+    arguments = {argument.name for argument in script.args}
+    if "calls" in arguments:
+        return list(_OF_RATE_LIMIT)
+    return ["per_ms"] if _has_counts(script) and "per_ms" not in arguments else []
 
 
 def _takes_receipt(script: LuaScript) -> bool:
