@@ -8,7 +8,7 @@ import codecs
 import re
 from pathlib import Path
 
-from simpul_server.store.lua_build.lua_text import GAP, TEXT_OR_COMMENT
+from simpul_server.store.lua_build.lua_text import GAP, KEYWORDS, TEXT_OR_COMMENT
 
 _LINE_BREAK = re.compile(r"\r\n?|\n\r?")
 _ANY_TEXT_OR_COMMENT = re.compile(
@@ -23,11 +23,10 @@ _ANY_TEXT_OR_COMMENT = re.compile(
 """Also matches a form feed or a vertical tab in code."""
 _MARKS_OF_OTHER_FORMS = ("[[", "[=", "\\\n", "\f", "\v")
 """In ASCII text without these, all strings and comments are plain already."""
-_KEYWORDS = "and|break|do|else|elseif|end|false|for|function|if|in|local|nil|not|or|repeat|return|then|true|until|while"
 _REFERENCE = re.compile(
     rf"""(?=[-"'.:0-9A-Z])(?:
         (?P<skipped> {TEXT_OR_COMMENT.pattern} | \.\.+ | (?<!\w)\d+\.(?!\.) )
-      | (?: (?<!\w) (?P<table>KEYS|ARGV|FIRST) {GAP} \[ {GAP} ["'](?!(?:{_KEYWORDS})\b)
+      | (?: (?<!\w) (?P<table>KEYS|ARGV|FIRST) {GAP} \[ {GAP} ["'](?!(?:{KEYWORDS})\b)
             (?P<index>[a-z_]\w*)["'] {GAP} \]
           | (?P<name>[A-Z]\w*+) (?: {GAP} \. {GAP} (?P<field>[A-Za-z_]\w*+) )? )
         (?P<before_operator> {GAP} (?=[.:=[]) )?
