@@ -199,7 +199,9 @@ def usage(script: LuaScript) -> str:
         shown = f"{argument.name}=…" if default is None else f"[{argument.name}={default}]"
         lines.append(f"  {shown:<28} {argument.about}")
     for field in _rate_limit_fields(script):
-        lines.append(f"  {field + '=…':<28} {_OF_RATE_LIMIT[field]}")
+        is_required = any(argument.name == "calls" for argument in script.args)
+        shown = f"{field}=…" if is_required else f"[{field}=]"
+        lines.append(f"  {shown:<28} {_OF_RATE_LIMIT[field]}")
     if _takes_receipt(script):
         lines.append(f"  {'receipt=…':<28} stands for {', '.join(_RECEIPT_PARTS)}")
     if _has_outcome(script):
@@ -408,7 +410,10 @@ def _has_counts(script: LuaScript) -> bool:
 
 
 def _rate_limit_fields(script: LuaScript) -> list[str]:
-    """The fields that a script of rate limits needs for its keys or for `calls`, but does not have as arguments."""
+    """The fields that a script of rate limits needs for its keys or for `calls`, but does not have as arguments.
+
+    A reset without `per_ms` takes its key as the whole name of the count.
+    """
     arguments = {argument.name for argument in script.args}
     if "calls" in arguments:
         return list(_OF_RATE_LIMIT)

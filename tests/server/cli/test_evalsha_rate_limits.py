@@ -34,6 +34,10 @@ def test_evalsha_names_the_count_of_a_rate_limit_by_its_window_and_key(
     assert [key for key in invocation(name, words).keys if b":rate_window:" in key] == expected
 
 
+def test_evalsha_takes_the_whole_name_of_a_count_for_a_reset_without_a_window() -> None:
+    assert any(key.endswith(b":rate_window:1000:{a}") for key in invocation("reset_rate_limit", "key=1000:{a}").keys)
+
+
 def test_evalsha_packs_the_limits_of_combined_calls() -> None:
     call = invocation("rate_limit_combined", f"key=a key=b {TWO_LIMITS}")
     assert msgspec.msgpack.encode([5, 1000, 1, 9, 60000, 2]) in call.args
