@@ -265,7 +265,8 @@ def test_file_names_are_in_the_first_line_of_an_example_and_not_in_its_fence() -
 def test_an_example_imports_only_files_that_its_page_has_shown() -> None:
     files = {Path(block.file).stem for page in PAGES for block in page.blocks if block.file}
     for page in PAGES:
-        shown: set[str] = set()
+        # The README of the tests imports their package, which has the same name as a file of the Django guide.
+        shown: set[str] = {"tests"} if page.name == "tests/README.md" else set()
         for block in page.blocks:
             imported = set(re.findall(r"\b(?:from|import) (?:\"\./)?([\w-]+)", block.text))
             if block.language in ("python", "ts"):
