@@ -133,6 +133,61 @@ FORMS = {
         "local function step() return 10 end\nlocal function far() return step() end\nfunction More.sum (step)\n"
         "  step = step + 1\n  if step then -- rare\n    return step + far()\n  end\nend",
     ),
+    "private function with the name of an exported one": Form(
+        "return More.one()", "function More.one() return 1 end\n  local function one() return 2 end"
+    ),
+    "local with the name of a constant": Form(
+        "return More.sum(5)",
+        "local step = 1\nlocal function far() return step end\nfunction More.sum(step)\n"
+        "  if step then -- rare\n    return step + far()\n  end\nend",
+    ),
+    "variable of a module": Form(
+        "if More.twice(1) then\n  More.count()\nend\nreturn { More.count(), More.total }",
+        "local calls, step = 0, 2\nMore.total = 10\nfunction More.count()\n"
+        "  calls, More.total = calls + 1, More.total + step\n  return calls\nend",
+    ),
+    "function that a module replaces": Form(
+        "if More.twice(1) then\n  More.swap(1)\nend\nreturn { More.get(), More.swap() }",
+        "local function inner() return 1 end\nlocal function outer()\n  if inner then -- rare\n    return inner()\n"
+        "  end\nend\nfunction More.get() return outer() end\nfunction More.swap(is_first)\n"
+        "  if is_first then -- rare\n    inner = function() return 2 end\n  else\n    outer = inner\n  end\n"
+        "  return outer()\nend",
+    ),
+    "function that a script replaces": Form(
+        "if ARGV.label then\n  local plain = More.one\n  More.one = function() return plain() + 1 end\nend\n"
+        "return More.get()",
+        "function More.one() return 1 end\nfunction More.get() return More.one() end",
+    ),
+    "function that a script defines again": Form(
+        "if ARGV.label then\n  function More.one() return 2 end\nend\nreturn More.one()",
+        "function More.one() return 1 end",
+    ),
+    "assignment beside a complex target": Form(
+        "local t = { 1 }\nlocal function get() return t end\n"
+        "if ARGV.label then\n  More.low, get(1).x, t[t[1]] = 2, 3, 4\nend\nreturn { More.low, t.x, t[1] }",
+        "More.low = 1",
+    ),
+    "function statement that replaces a constant": Form(
+        "return More.get()", "local hook = 0\nfunction More.get()\n  function hook() return 3 end\n  return hook()\nend"
+    ),
+    "table of a module": Form(
+        "local log = { 'mine' }\nif ARGV.label then\n  More.add()\nend\nreturn { More.add(), log[1], More.sizes[2] }",
+        "local log, MAX = {}, 2 + 3\nMore.sizes = { 1, MAX }\nlocal function Next() return #log + 1 end\n"
+        "function More.add()\n  log[Next()] = 1\n  return #log\nend",
+    ),
+    "module as a table": Form(
+        "local n = 0\nfor _ in pairs(More) do n = n + 1 end\nreturn { n, More['twice'](1), More:get() }",
+        "function More:get() return self.twice(2) end",
+    ),
+    "statements of a module": Form(
+        "return { More.first(), More.second(), More.twice(1) }",
+        "  local n = 1\nfunction More.first() return n end\n  local n = 2\nfunction More.second() return n end\n"
+        "do\n  local plain = More.twice\n  function More.twice(m) return plain(m) + 1 end\nend",
+    ),
+    "constant that is defined twice": Form(
+        "return { More.first(), More.second() }",
+        "local n = 1\nfunction More.first() return n end\nlocal n = 2\nfunction More.second() return n end",
+    ),
 }  # fmt: skip
 
 _TOKEN = re.compile(

@@ -252,8 +252,7 @@ def test_minus_before_a_negative_constant_does_not_begin_a_comment(root: Path) -
         ('local More = require("lib.more")', "", "uses More, but does not require it"),
         ("More.exists", 'require("lib.more").exists', "require needs a line"),
         ("More.exists", "More.one", "uses More.one, which More does not export (lua/noun/act.lua:23)"),
-        ("More.exists", 'More["exists"]', "a module is no table in Redis"),
-        ("local thing =", "More.low =", "a module is no table in Redis"),
+        ("local thing =", 'local Limits = require("limits")\nLimits.rate_max =', "limits is no table in Redis"),
         ("KEYS.thing", "KEYS.other", "uses KEYS.other, which the header does not declare as one"),
         ("KEYS.thing", "KEYS[2]", "KEYS[2] has a name in the header"),
         ("KEYS.thing", "ARGV.item", "uses ARGV.item, which the header does not declare as one"),
@@ -284,13 +283,9 @@ def test_a_folder_without_scripts_is_refused(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("shipped", "changed", "refusal"),
     [
-        ("local one = 1", "redis.call('DEL', 'x')", "a module has functions and constants only"),
-        ("local one = 1", "local one = 1 + low", "one is neither a function nor a number or a text"),
-        ("local one = 1", "local one, low = 1, 2", "defines low twice"),
-        ("function More.", "function Other.", "defines Other.exists in another table than More"),
-        ("exists(key)", "exists(key, one)", "the local one shadows a constant"),
+        ("function More.", "function Other.", "uses Other, but does not require it"),
         ("return More", "", "ends with 'return More'"),
-        ("== one", "== #KEYS", "exists uses KEYS or ARGV instead of a parameter"),
+        ("== one", "== #KEYS", "uses KEYS or ARGV instead of a parameter"),
         ("== one", "== one and { FENCE_MISSING }", "replies FENCE_MISSING with 0 values"),
     ],
 )

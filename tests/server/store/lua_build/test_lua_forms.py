@@ -124,13 +124,16 @@ def test_local_with_the_name_of_a_global_does_not_move_functions_out_of_a_rare_b
     assert source.index("-- rare") < source.index("More_far")
 
 
-def test_wrapper_of_redis_gets_the_commands_of_modules(root: Path, lua: redis.Redis) -> None:
-    script = (
+@pytest.mark.parametrize("more", ["", "local unused = {}"], ids=["functions", "table"])
+def test_wrapper_of_redis_gets_the_commands_of_modules(root: Path, lua: redis.Redis, more: str) -> None:
+    wrapper = (
         "local real, count = redis, 0\n"
         "local redis = { call = function(...) count = count + 1 return real.call(...) end }\n"
-        "More.ping()\nreturn count"
     )
-    assert lua.eval(built_form(root, Form(script, "function More.ping() redis.call('PING') end")), *ARGUMENTS) == 1
+    script, module = sources_of(
+        Form("More.ping()\nreturn count", f"function More.ping() redis.call('PING') end {more}")
+    )
+    assert lua.eval(built(root, script.replace(REQUIRE, REQUIRE + wrapper).encode(), module.encode()), *ARGUMENTS) == 1
 
 
 def test_name_of_the_header_is_resolved_in_the_table_of_globals(root: Path, lua: redis.Redis) -> None:
@@ -148,22 +151,28 @@ def test_optional_argument_can_be_assigned_to_and_begin_a_statement(root: Path, 
         assert lua.eval(source, *ARGUMENTS[:-1]) == [b"701", 5], layout
 
 
-@pytest.mark.parametrize(
-    "module",
-    [
-        "local function one() return 1 end\n  local all = { 7 }\nfunction More.get() return all[one()] end",
-        "local function one() return 1 end local all = { 7 }\nfunction More.get() return all[1] end",
-        "local function one() return 1 end\n\n local n = 0\nfunction More.get()\n  n = n + one()\n  return n\nend",
-        "function More.get() return 1 end -- a\n  local ping = 'PING'\n  -- b\n  redis.call(ping)",
-    ],
-    ids=["table", "same line", "variable", "call"],
-)
-def test_indented_statement_after_a_function_is_linked_with_it(root: Path, lua: redis.Redis, module: str) -> None:
-    """Up to 0.15.0, the build took such a statement for a part of the function."""
-    form = Form("return { More.get(), More.get() }", module)
-    script_source, module_source = map(str.encode, sources_of(form))
-    expected = lua.eval(UNBUILT % (module_source, script_source), *ARGUMENTS)
-    assert lua.eval(built_form(root, form), *ARGUMENTS) == expected
+def test_module_that_replaces_a_function_of_another_does_so_for_all_its_callers(root: Path, lua: redis.Redis) -> None:
+    (root / "lib/base.lua").write_text("local Base = {}\nfunction Base.one() return 1 end\nreturn Base\n")
+    user = 'local Base = require("lib.base")\nlocal User = {}\nfunction User.get() return Base.one() end\nreturn User\n'
+    (root / "lib/user.lua").write_text(user)
+    script, module = sources_of(Form("return User.get()", "function Base.one() return 2 end"))
+    script = script.replace(REQUIRE, f'{REQUIRE}local User = require("lib.user")\n')
+    module = f'local Base = require("lib.base")\n{module}'
+    assert lua.eval(built(root, script.encode(), module.encode()), *ARGUMENTS) == 2
+
+
+def test_function_that_one_script_replaces_is_unchanged_in_others(root: Path) -> None:
+    (root / "noun/other.lua").write_text(sources_of(Form("return 1"))[0].replace("noun.act", "noun.other"))
+    built_form(root, Form("return 1"))
+    before = bundle.build(root).scripts["noun.other"]
+    built_form(root, Form("More.twice = nil\nreturn 1"))
+    assert bundle.build(root).scripts["noun.other"] == before
+
+
+def test_no_shipped_module_stays_a_table() -> None:
+    """Redis would run all its code at every call of the script. See "Modules" in lua/README.md."""
+    tables = {name: re.findall(r"local ([A-Z]\w*) = \{\};", s.source) for name, s in bundle.shipped().scripts.items()}
+    assert not {name: found for name, found in tables.items() if found}
 
 
 def test_hidden_files_of_editors_are_not_scripts(root: Path) -> None:
@@ -177,13 +186,9 @@ def test_hidden_files_of_editors_are_not_scripts(root: Path) -> None:
     [
         (Form("local MAX = 5\nreturn MAX"), "a name in capitals is a reply code", "local MAX"),
         (Form("for\tOK=1,2 do end"), "a name in capitals is a reply code", "OK=1"),
-        (Form("", "local m = 0\nfunction More.count()\n  m=m+1\nend"), "assigns to m", "m=m+1"),
-        (Form("", "local m = 0\nfunction More.set(a)\n  m, a = 1, 2\nend"), "assigns to m", "m, a"),
-        (Form("", "local m = 0\nfunction More.get (a,\nm)\nend"), "the local m shadows", "More.get"),
+        (Form("More = {}"), "assigns to the module More", "More = {}"),
+        (Form("", "function More.get (a,\nMore)\nend"), "the local More shadows", "More.get"),
         (Form("KEYS.box.lid = 1"), "is not a variable", "KEYS.box.lid"),
-        (Form("", "function More:get()\nend"), "it has no methods", "More:get"),
-        (Form("", "--[[\n]]\nMore.all = {\n1 }"), "neither a function nor a number or a text", "More.all"),
-        (Form("", "function More.get() end\ndo end"), "functions and constants only", "do end"),
     ],
 )
 def test_lua_that_cannot_be_linked_is_refused_with_its_cause_and_line(
@@ -207,10 +212,22 @@ def test_lua_that_cannot_be_linked_is_refused_with_its_cause_and_line(
         ),
         Form("return More.get()", "function More.get()\nend -- a\n\n  -- b\n  local a = 1 local b = -{} -- here"),
         Form("local type = 1\nreturn -{ type } -- here"),
+        Form("return More.get()", "local m = 0\nfunction More.get()\n  m = m + 1\n  return -{} -- here\nend"),
+        Form("More.twice = nil\nreturn -{} -- here"),
         Form("return More.open()", "function More.open()\n  return (1 +\nend -- here\nfunction More.other()\nend"),
         Form("return More.open()", "function More.open()\n  return 'a) -- here\nend"),
     ],
-    ids=["script", "module", "mutual calls", "appendix", "hidden global", "unclosed parenthesis", "unclosed string"],
+    ids=[
+        "script",
+        "module",
+        "mutual calls",
+        "statement of a module",
+        "hidden global",
+        "variable of a module",
+        "replaced function",
+        "unclosed parenthesis",
+        "unclosed string",
+    ],
 )
 def test_error_from_redis_maps_to_its_source_line(root: Path, lua: redis.Redis, form: Form) -> None:
     source = built_form(root, form)
