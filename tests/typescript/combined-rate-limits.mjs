@@ -20,8 +20,8 @@ function decide({ body, headers }) {
 }
 
 /** A client whose node has offered combining. Its one connection keeps the order of the requests. */
-async function offered(t) {
-  const { address, requests } = await mockNode(t, decide);
+async function offered(t, respond = () => undefined) {
+  const { address, requests } = await mockNode(t, (request) => respond(request) ?? decide(request));
   const { sp } = client(t, { urls: address, maxConnections: 1 });
   const limitAll = (keys, options) => Promise.all([...keys].map((key) => sp.rateLimit(key, { ...LIMIT, ...options })));
   await limitAll("xy");
@@ -41,6 +41,22 @@ test("each rate limit gets its own verdict, and a skipped one is sent alone with
     assert.deepEqual(sent(), ["a", "b,refused,skipped", "skipped"]);
   }
 });
+
+const refusal = (status, code) => [status, { code, detail: code, retry: "no" }];
+const GROUP_REFUSALS = {
+  "has a forbidden key": refusal(403, "scope_missing"),
+  "meets a node of an earlier release": refusal(400, "field_unknown"),
+};
+for (const [name, groupRefusal] of Object.entries(GROUP_REFUSALS)) {
+  test(`each rate limit is sent alone, and gets its own error, if its group ${name}`, async (t) => {
+    const respond = ({ body }) => (body.calls ? groupRefusal : body.key === "c" ? refusal(403, "own") : undefined);
+    const { sp, sent } = await offered(t, respond);
+    const outcomes = await Promise.all([..."abcd"].map((key) => sp.rateLimit(key, LIMIT).catch((error) => error)));
+    const keyOrCode = ({ receipt, code }) => code ?? JSON.parse(receipt).request.key;
+    assert.deepEqual(outcomes.map(keyOrCode), ["a", "b", "own", "d"]);
+    assert.deepEqual(sent(), ["a", "b,c,d", "b", "c", "d"]);
+  });
+}
 
 test("a rate limit that waits, has its own id or signal, is invalid or is in a step is sent alone, in order", async (t) => {
   const { limitAll, sent } = await offered(t);

@@ -8,10 +8,11 @@ import msgspec
 import pytest
 from simpul import AsyncSimpul, RateLimit, RateVerdict, Simpul
 from simpul.aio import shutdown
-from simpul.errors import FieldInvalid
+from simpul.errors import FieldInvalid, ScopeMissing
 from simpul.transport.call import Call, in_step
 from simpul.transport.response_errors import ConnectionFailed
 
+from tests.client.api_keys import create_key
 from tests.client.transport.scripted_puts import TIMEOUT_S, put_all, store
 from tests.harness.network.scripted_server import (
     Request,
@@ -187,22 +188,31 @@ def test_shutdown_with_a_silent_node_logs_no_warning_about_rate_limits(server, m
     assert not caplog.messages
 
 
-@pytest.fixture
-async def combining(asp: AsyncSimpul, name: Name) -> AsyncSimpul:
-    """A client to which a real node has offered to combine rate limits."""
+async def wait_for_offer(sp: AsyncSimpul, key: str) -> None:
+    """Waits until a real node has offered to combine rate limits."""
 
     async def is_offered() -> bool:
-        await limit_all(asp, [name(), name()])
-        return asp._loop_state().rate_limits._is_offered
+        await limit_all(sp, [key, key], cost=0)
+        return sp._loop_state().rate_limits._is_offered
 
     await eventually(is_offered, "the offer")
-    return asp
+
+
+async def test_forbidden_key_fails_alone_and_the_other_rate_limits_count_once(nodes, name: Name) -> None:
+    key = name()
+    async with AsyncSimpul(nodes[0].url, key=str(create_key(nodes[0], f"cache:write:{key}")), timeout=DEADLINE_S) as sp:
+        await wait_for_offer(sp, key)
+        *allowed, forbidden = await limit_all(sp, [key, key, key, "forbidden"])
+        assert isinstance(forbidden, ScopeMissing)
+        assert sorted(verdict.remaining for verdict in allowed) == [6, 7, 8]
+        assert [await sp.correct_rate_limit(verdict.receipt, cost=0) for verdict in allowed] == [-1] * 3
 
 
 async def test_lost_response_counts_each_rate_limit_once_and_each_receipt_refunds_its_own_cost(
-    combining: AsyncSimpul, name: Name, monkeypatch
+    asp: AsyncSimpul, name: Name, monkeypatch
 ) -> None:
-    sp, key, lost = combining, name(), []
+    sp, key, lost = asp, name(), []
+    await wait_for_offer(sp, key)
     connections = sp._loop_state().connections
     send = connections.send
 
