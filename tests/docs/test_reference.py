@@ -210,7 +210,7 @@ def test_the_page_about_security_says_what_each_limit_is_for() -> None:
 
 
 def test_the_numbers_of_the_decisions_are_those_of_the_code() -> None:
-    rows = table(page("docs/reference/numbers.md").section("Every number"))
+    rows = table(page("docs/reference/numbers.md").section("Settings and constants"))
     assert rows
     for row in rows:
         assert _in_base_unit(row["value"]) == _number_from(row["from"]), row["number"]
