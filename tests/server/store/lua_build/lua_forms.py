@@ -184,6 +184,7 @@ FORMS = {
         "  local n = 1\nfunction More.first() return n end\n  local n = 2\nfunction More.second() return n end\n"
         "do\n  local plain = More.twice\n  function More.twice(m) return plain(m) + 1 end\nend",
     ),
+    "module that returns early": Form("return More.n", "More.n = 1\nif More.n then\n  return { n = 5 }\nend"),
     "constant that is defined twice": Form(
         "return { More.first(), More.second() }",
         "local n = 1\nfunction More.first() return n end\nlocal n = 2\nfunction More.second() return n end",

@@ -161,6 +161,28 @@ def test_module_that_replaces_a_function_of_another_does_so_for_all_its_callers(
     assert lua.eval(built(root, script.encode(), module.encode()), *ARGUMENTS) == 2
 
 
+def test_table_and_script_get_the_same_function_of_another_module(root: Path, lua: redis.Redis) -> None:
+    (root / "lib/base.lua").write_text("local Base = {}\nfunction Base.one() return 1 end\nreturn Base\n")
+    script, module = sources_of(Form("return More.names[Base.one]", "More.names = { [Base.one] = 4 }"))
+    script = script.replace(REQUIRE, f'{REQUIRE}local Base = require("lib.base")\n')
+    module = f'local Base = require("lib.base")\n{module}'
+    assert lua.eval(built(root, script.encode(), module.encode()), *ARGUMENTS) == 4
+
+
+def test_script_need_not_declare_the_replies_of_all_functions_in_a_table(root: Path, lua: redis.Redis) -> None:
+    module = "local unused = {}\nfunction More.refusal() return { TOO_LATE } end"
+    assert lua.eval(built_form(root, Form("return More.twice(1)", module)), *ARGUMENTS) == 2
+    with pytest.raises(BundleError, match="replies TOO_SOON, which the header does not declare"):
+        built_form(root, Form("return { TOO_SOON }", module))
+
+
+def test_comment_with_one_dash_in_a_module_is_refused_with_its_line(root: Path) -> None:
+    script, module = sources_of(Form("return 1"))
+    with pytest.raises(BundleError, match="- Doubles") as refused:
+        built(root, script.encode(), module.replace("function", "- Doubles\nfunction").encode())
+    assert line_at(root, str(refused.value)) == "- Doubles"
+
+
 def test_function_that_one_script_replaces_is_unchanged_in_others(root: Path) -> None:
     (root / "noun/other.lua").write_text(sources_of(Form("return 1"))[0].replace("noun.act", "noun.other"))
     built_form(root, Form("return 1"))
@@ -171,7 +193,7 @@ def test_function_that_one_script_replaces_is_unchanged_in_others(root: Path) ->
 
 def test_no_shipped_module_stays_a_table() -> None:
     """Redis would run all its code at every call of the script. See "Modules" in lua/README.md."""
-    tables = {name: re.findall(r"local ([A-Z]\w*) = \{\};", s.source) for name, s in bundle.shipped().scripts.items()}
+    tables = {name: re.findall(r"local ([A-Z]\w*) = \{\}", s.source) for name, s in bundle.shipped().scripts.items()}
     assert not {name: found for name, found in tables.items() if found}
 
 
@@ -214,6 +236,7 @@ def test_lua_that_cannot_be_linked_is_refused_with_its_cause_and_line(
         Form("local type = 1\nreturn -{ type } -- here"),
         Form("return More.get()", "local m = 0\nfunction More.get()\n  m = m + 1\n  return -{} -- here\nend"),
         Form("More.twice = nil\nreturn -{} -- here"),
+        Form("return 1", "local function f()\n  -- a\nend; local t = {}\nlocal b = -t -- here\nlocal c"),
         Form("return More.open()", "function More.open()\n  return (1 +\nend -- here\nfunction More.other()\nend"),
         Form("return More.open()", "function More.open()\n  return 'a) -- here\nend"),
     ],
@@ -225,6 +248,7 @@ def test_lua_that_cannot_be_linked_is_refused_with_its_cause_and_line(
         "hidden global",
         "variable of a module",
         "replaced function",
+        "statements that share a line",
         "unclosed parenthesis",
         "unclosed string",
     ],
