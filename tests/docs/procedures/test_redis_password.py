@@ -99,15 +99,20 @@ def test_password_change_after_a_sentinel_failover_survives_restarts_and_the_nex
     with watched(tmp_path / "redis", flavour, overrides=QUICK_FAILOVER | NO_TLS) as site:
         first, second, old = site.primary, site.replica, site.files.setup.password
 
+        def is_primary_for_all_sentinels(server: ConfiguredServer) -> bool:
+            addresses = [ask(sentinel, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", SERVICE) for sentinel in site.sentinels]
+            return all(int(port) == server.port for _, port in addresses)
+
         def fail_over(primary: ConfiguredServer, replica: ConfiguredServer) -> None:
             primary.kill()
             site.set_timeout()
-            wait_until(lambda: replica.info().get("role") == "master", "the failover")
+            # The replica's role is not enough: sentinels can still abort the failover, and keep the old primary.
+            wait_until(lambda: is_primary_for_all_sentinels(replica), "the failover")
+            site.set_timeout(int(DEADLINE_S * 1000))
             primary.start(wait=False)
             wait_until(lambda: primary.info().get("master_link_status") == "up", "the old primary to follow")
 
         fail_over(first, second)
-        site.set_timeout(int(DEADLINE_S * 1000))
         assert "user default" in second.conf.read_text()
 
         for server in site.servers:
