@@ -26,6 +26,7 @@ COMMITS = {
     "0.13.0": "33a910f1",
     "0.14.0": "b5a036f1",
     "0.15.0": "cef51c49",
+    "0.16.0": "41e789cc",
 }
 """The commit of each release, oldest first. No other test file names one."""
 LAYOUT_2_BUILD = "15a6938d"
