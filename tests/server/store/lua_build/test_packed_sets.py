@@ -36,15 +36,17 @@ def test_shipped_set_is_small_enough_for_nodes_of_0_7_0() -> None:
     rest_of_the_decision_bytes = 1024
     assert len(packed) + rest_of_the_decision_bytes <= min(REQUEST_BYTES_MAX, 512 << 10)
     assert len(zlib.decompress(packed)) <= min(UNPACKED_BYTES_MAX, 4 << 20)
-    whole_scripts = msgspec.msgpack.decode(zlib.decompress(packed))[2]
-    assert whole_scripts, "0.14.0 cannot run a set with shared lines: move long comments into modules"
 
 
-def test_packed_order_is_smaller_than_the_order_of_names() -> None:
-    packed = pack(shipped())
-    layout, reads, scripts = msgspec.msgpack.decode(zlib.decompress(packed))
-    by_name = sorted(scripts, key=lambda script: script["name"])
-    assert len(packed) < len(zlib.compress(msgspec.msgpack.encode([layout, reads, by_name]), 9))
+@pytest.mark.parametrize("script_set", [shipped(), small_set(1)], ids=["shipped", "small"])
+def test_set_is_packed_with_shared_lines_whatever_its_size(script_set: bundle.ScriptSet) -> None:
+    _layout, _reads, whole_scripts, *_ = msgspec.msgpack.decode(zlib.decompress(pack(script_set)))
+    assert whole_scripts == []
+
+
+def test_set_with_whole_sources_of_earlier_releases_is_unpacked() -> None:
+    contents = [shipped().layout, shipped().reads, list(shipped().scripts.values())]
+    assert unpack(zlib.compress(msgspec.msgpack.encode(contents), 1)) == shipped()
 
 
 @pytest.mark.parametrize("share", [0.0, 0.01, 0.5, 0.99])

@@ -1,4 +1,4 @@
-"""The packed form of a large script set, which stores each distinct line once."""
+"""The packed form of a script set, which stores each distinct line once."""
 
 import tracemalloc
 import zlib
@@ -25,7 +25,7 @@ def with_changes(packed, **changes):
     return zlib.compress(msgspec.msgpack.encode([*head, changed]), 1)
 
 
-def test_set_that_outgrows_whole_sources_fits_the_log_and_unpacks_unchanged(packed):
+def test_set_with_150_kb_of_further_scripts_fits_the_log_and_unpacks_unchanged(packed):
     assert len(packed) < REQUEST_BYTES_MAX
     assert unpack(packed) == GROWN
 
@@ -57,6 +57,6 @@ def test_long_line_that_is_repeated_is_refused_before_it_is_expanded(packed):
         tracemalloc.stop()
 
 
-def test_set_that_fits_in_neither_form_is_refused_with_its_size():
+def test_set_that_is_too_large_is_refused_with_its_size():
     with pytest.raises(BundleError, match=r"has \d{3},\d{3} bytes when it is packed, and the limit is 523,264"):
         pack(grown_set(400_000))
