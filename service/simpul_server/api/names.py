@@ -80,7 +80,7 @@ NOT_REPEATED = RequestIdentity()
 REQUEST_ID_TTL_MS = ContextVar("request_id_ttl_ms", default=0)
 """How long the client of the current request wants its outcomes to be kept, or 0 for the node's default."""
 REQUEST_ID_MIN_TTL_MS = ContextVar("request_id_min_ttl_ms", default=0)
-"""The shorter time that this client permits instead, or 0 if it permits none (see cache/rate_outcomes.py)."""
+"""The shorter time that this client permits instead, or 0 if it permits none (see `RateOutcomes`)."""
 
 
 _GENERATED_ID_PREFIX = b"\x01"

@@ -35,7 +35,7 @@ def test_cap_on_limits_applies_to_concurrent_calls(release: Release | None, tmp_
     for folder in ("lua", "service", "client/simpul"):
         source = (release.tree if release else ROOT) / folder
         shutil.copytree(source, tree / folder, ignore=shutil.ignore_patterns("*.pyc.*"))
-    script = tree / "lua/cache/rate_limit.lua"
+    [script] = (tree / "lua/cache").rglob("rate_limit.lua")
     script.write_text(script.read_text().replace("tonumber(ARGV.limit)", "math.min(tonumber(ARGV.limit), 2)"))
 
     with redis_server(tmp_path / "redis") as redis:

@@ -9,12 +9,12 @@ from simpul_server.store.lua_build.linker import Linker
 from simpul_server.store.lua_build.repeated_rules import hash_of
 from tests.harness.nodes.edited_releases import Edits, edited_scripts
 
-SINGLE, COMBINED = "lua/cache/rate_limit.lua", "lua/cache/rate_limit_combined.lua"
+SINGLE, COMBINED = "lua/cache/rate_limits/rate_limit.lua", "lua/cache/rate_limits/rate_limit_combined.lua"
 CAP = (("tonumber(ARGV.limit)", "math.min(tonumber(ARGV.limit), 2)"),)
 
 
 def test_combined_rate_limit_names_the_current_single_script() -> None:
-    current = hash_of(bundle.sources_dir() / "cache/rate_limit.lua")
+    current = hash_of(bundle.sources_dir() / "cache/rate_limits/rate_limit.lua")
     advice = f"Make your change in {COMBINED} too, and put {current} into its line @repeats."
     assert not bundle.shipped().scripts["cache.rate_limit_combined"].is_outdated, advice
 

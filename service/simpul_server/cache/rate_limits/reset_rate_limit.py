@@ -11,7 +11,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
-from simpul_server.cache.rate_limit import place_of_count
+from simpul_server.cache.rate_limits.rate_limit import place_of_count
 from simpul_server.error_registry import RequestIdReused
 from simpul_server.limits import PER_MS_MAX
 from simpul_server.store.scripts.script_call import Script

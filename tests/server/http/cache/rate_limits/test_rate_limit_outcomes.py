@@ -6,8 +6,8 @@ import pytest
 import redis
 
 from simpul_server.api.names import REQUEST_ID_MIN_TTL_MS, RequestIdentity
-from simpul_server.cache import rate_outcomes
 from simpul_server.cache.context import CacheContext
+from simpul_server.cache.rate_limits import rate_outcomes
 from simpul_server.store.connection.memory_limit import MemoryLimit
 from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import wait_until
