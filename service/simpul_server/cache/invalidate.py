@@ -19,12 +19,12 @@ from simpul_server.error_registry import FieldInvalid, FieldMissing, FillSuperse
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition, Place
 from simpul_server.limits import INTEGER_MAX, INVALIDATE_BATCH_MAX, NAME_BYTES_MAX, PREFIX_BYTES_MIN, REMOVED_MAX
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.multi_call_requests import Changes, all_at_once
 from simpul_server.store.scripts.script_call import Script
 
 INVALIDATE = Script("cache.invalidate")
-BEGIN_TAG_REMOVAL = Script("cache.begin_tag_removal", rank=Rank.BULK)
+BEGIN_TAG_REMOVAL = Script("cache.begin_tag_removal", priority=CallPriority.BULK)
 
 TAGGED_PER_CALL = 250
 """Redis needs about 0.1 ms to free a value of 1 MiB, and does nothing else meanwhile."""

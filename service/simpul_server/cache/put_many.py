@@ -20,12 +20,12 @@ from simpul_server.error_registry import FieldInvalid, PayloadTooLarge, RequestI
 from simpul_server.keys import Partition
 from simpul_server.limits import MPUT_MAX
 from simpul_server.runtime.time_slices import TimeSlice
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.multi_call_requests import all_at_once
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
-PUT_MANY = Script("cache.put_many", needs_memory=True, rank=Rank.BULK)
+PUT_MANY = Script("cache.put_many", needs_memory=True, priority=CallPriority.BULK)
 
 
 class PutItem(msgspec.Struct, forbid_unknown_fields=True):

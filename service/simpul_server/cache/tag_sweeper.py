@@ -10,12 +10,12 @@ from collections.abc import Iterable
 from simpul_server.keys import Keys, Place
 from simpul_server.runtime import background
 from simpul_server.runtime.failure_log import FailureLog
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
 
-LIST_TAGGED = Script("cache.list_tagged", rank=Rank.BULK)
-REMOVE_TAGGED = Script("cache.remove_tagged", rank=Rank.BULK)
+LIST_TAGGED = Script("cache.list_tagged", priority=CallPriority.BULK)
+REMOVE_TAGGED = Script("cache.remove_tagged", priority=CallPriority.BULK)
 
 SWEEP_AFTER_S = 10.0
 WRITTEN_MAX = 1024

@@ -21,10 +21,10 @@ from simpul_server.error_registry import (
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.fields import Token
 from simpul_server.lock.holds.mode_change import ModeChange
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 
-DOWNGRADE = Script("lock.downgrade", rank=Rank.ENDING)
+DOWNGRADE = Script("lock.downgrade", priority=CallPriority.COMPLETION)
 
 
 class DowngradeRequest(msgspec.Struct, forbid_unknown_fields=True):

@@ -14,11 +14,11 @@ from simpul_server.lock.events.entries import LockEvent, read_entry, with_inferr
 from simpul_server.lock.events.lock_state import LockHistory, LockState, LockWaiter
 from simpul_server.lock.holders import LockHolder, read_holders
 from simpul_server.lock.lock_keys import lock_keys
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
-INSPECT = Script("lock.inspect", rank=Rank.BEGINNING, works_without_leader=True)
+INSPECT = Script("lock.inspect", priority=CallPriority.NEW_REQUEST, works_without_leader=True)
 HISTORY = Script("lock.history")
 HISTORY_CALLS_MAX = 8
 

@@ -38,10 +38,10 @@ from simpul_server.lock.holds.mode_change import ModeChange
 from simpul_server.lock.waiting.parked_requests import SESSION_MS
 from simpul_server.lock.waiting.queued_request import WAITS, QueuedRequest
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 
-UPGRADE = Script("lock.upgrade", rank=Rank.BEGINNING)
+UPGRADE = Script("lock.upgrade", priority=CallPriority.NEW_REQUEST)
 
 
 class UpgradeRequest(msgspec.Struct, forbid_unknown_fields=True):

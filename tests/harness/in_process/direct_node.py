@@ -32,7 +32,7 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
 from simpul_server.queue.listing.list_topics import TopicListing
 from simpul_server.queue.listing.measured_rates import Rates
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.memory_limit import MemoryLimit
 from simpul_server.store.lua_build.bundle import shipped
@@ -71,7 +71,7 @@ class DirectLink(BlockingRedis):
         self.sent = packed
         return self.ask_packed(packed)
 
-    def has_room(self, _: Rank) -> bool:
+    def has_room(self, _: CallPriority) -> bool:
         return True
 
     def flush(self) -> None:

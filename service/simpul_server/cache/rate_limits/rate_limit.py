@@ -14,10 +14,10 @@ from simpul_server.cache.context import CacheContext
 from simpul_server.error_registry import FieldInvalid, RequestIdReused, StoreNearlyFull
 from simpul_server.keys import Place
 from simpul_server.limits import LEASE_MS_SHORT, PER_MS_MAX, RATE_MAX
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 
-RATE_LIMIT = Script("cache.rate_limit", rank=Rank.BEGINNING)
+RATE_LIMIT = Script("cache.rate_limit", priority=CallPriority.NEW_REQUEST)
 ADMISSION_BYTES = 400
 """About how much memory an admission needs at most, with a new log and the outcome of a request id."""
 EXAMPLE_ADMITTED_MS = 1_763_890_000_123

@@ -25,10 +25,10 @@ from simpul_server.lock.waiting.parked_requests import SESSION_MS
 from simpul_server.lock.waiting.queued_request import QueuedRequest
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 
-ACQUIRE = Script("lock.acquire", rank=Rank.BEGINNING)
+ACQUIRE = Script("lock.acquire", priority=CallPriority.NEW_REQUEST)
 WAIT = Script("lock.wait")
 
 _RENEWED_AFTER = 1 / 3

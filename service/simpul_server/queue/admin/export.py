@@ -26,11 +26,11 @@ from simpul_server.queue.records import RESULT_DROPPED, FinishedState, Job, last
 from simpul_server.queue.steps.journal import Journal, decode_for_export
 from simpul_server.queue.steps.outcomes import is_child_id
 from simpul_server.queue.topics import Topic
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record, Reply
 
-EXPORT = Script("queue.export", rank=Rank.BEGINNING)
+EXPORT = Script("queue.export", priority=CallPriority.NEW_REQUEST)
 
 _StoredPart = Literal["inflight", "delayed", "waiting", "urgent", "ready", "dead", "finished"]
 Part = Literal["inflight", "delayed", "waiting", "urgent", "ready", "released", "dead", "finished"]

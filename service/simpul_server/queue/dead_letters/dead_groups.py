@@ -22,11 +22,11 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.topics import Topic
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
-DEAD_GROUPS = Script("queue.dead_groups", rank=Rank.BEGINNING)
+DEAD_GROUPS = Script("queue.dead_groups", priority=CallPriority.NEW_REQUEST)
 _IDS_SHOWN = 5
 _NO_SUCH_ID = "\x1f"
 _TRACKED_MAX = 100 * DEAD_GROUPS_MAX

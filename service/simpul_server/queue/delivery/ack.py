@@ -45,15 +45,15 @@ from simpul_server.queue.refusals import receipt_refusal, refusal
 from simpul_server.queue.steps.outcomes import is_child_id
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime.time_slices import TimeSlice
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.lua_build.lua_header import OK
 from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.multi_call_requests import Changes, promises_no_change
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
-ACK = Script("queue.ack", rank=Rank.ENDING)
-ACK_CONSUME = Script("queue.ack_consume", rank=Rank.ENDING)
+ACK = Script("queue.ack", priority=CallPriority.COMPLETION)
+ACK_CONSUME = Script("queue.ack_consume", priority=CallPriority.COMPLETION)
 
 
 class AckRequest(msgspec.Struct, forbid_unknown_fields=True):

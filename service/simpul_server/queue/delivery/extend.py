@@ -16,10 +16,10 @@ from simpul_server.limits import PROGRESS_BYTES_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt, VisibilityMs
 from simpul_server.queue.refusals import DELIVERY_ERRORS
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 
-EXTEND = Script("queue.extend", rank=Rank.ENDING)
+EXTEND = Script("queue.extend", priority=CallPriority.COMPLETION)
 
 
 class ExtendRequest(msgspec.Struct, forbid_unknown_fields=True):

@@ -33,11 +33,11 @@ from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.publishing.publish import check_ids
 from simpul_server.queue.refusals import refusal
 from simpul_server.runtime import system_calls
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
-BATCH = Script("queue.batch", needs_memory=True, rank=Rank.BEGINNING)
+BATCH = Script("queue.batch", needs_memory=True, priority=CallPriority.NEW_REQUEST)
 _COUNTS = ("batch-total", "batch-failed")
 """Headers that a script adds when the last member has ended."""
 _STORED, _TAKEN, _REPEATED = 1, 0, -1

@@ -14,10 +14,10 @@ from simpul_server.queue.jobs.cleanups import Cleanup, HeldMessage, decode_clean
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.runtime import system_calls
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 
-ON_FAILURE = Script("queue.on_failure", needs_memory=True, rank=Rank.ENDING)
+ON_FAILURE = Script("queue.on_failure", needs_memory=True, priority=CallPriority.COMPLETION)
 _UNSUPPORTED_FIELDS = ("id", "delay_ms", "deliver_at_ms", "ttl_ms", "coalesce", "max_delay_ms")
 
 

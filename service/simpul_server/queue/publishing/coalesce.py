@@ -10,10 +10,10 @@ from simpul_server.error_registry import FieldInvalid
 from simpul_server.queue.publishing import outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.publishing.outgoing import PublishOptions
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 
-COALESCE = Script("queue.coalesce", needs_memory=True, rank=Rank.BEGINNING)
+COALESCE = Script("queue.coalesce", needs_memory=True, priority=CallPriority.NEW_REQUEST)
 COALESCED = 2
 """Result of the script for a message that has replaced the content of another."""
 

@@ -15,11 +15,11 @@ from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.schedules.list_schedules import SCHEDULES
 from simpul_server.queue.schedules.schedule_spec import options_of, parse
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
-RUN_SCHEDULE = Script("queue.run_schedule", needs_memory=True, rank=Rank.BEGINNING)
+RUN_SCHEDULE = Script("queue.run_schedule", needs_memory=True, priority=CallPriority.NEW_REQUEST)
 
 
 class RunScheduleRequest(msgspec.Struct, forbid_unknown_fields=True):

@@ -34,14 +34,14 @@ USED_S = 1.0
 _UNKNOWN = float("inf")
 
 
-class Rank(IntEnum):
+class CallPriority(IntEnum):
     """Which calls have priority when Redis is slow."""
 
-    OWN = 0
+    INTERNAL = 0
     """The node needs the call for its work in the cluster, or to finish a request that has begun."""
-    ENDING = 1
+    COMPLETION = 1
     """A client releases, acknowledges or renews something. Refusing the call would cause more work."""
-    BEGINNING = 2
+    NEW_REQUEST = 2
     """A client wants something new. If the call is refused, the client can retry later."""
     BULK = 3
     """One of the many calls of a request or task that goes to all partitions.
@@ -61,7 +61,7 @@ class CongestionWindow:
         self._used_until_s = 0.0
         self._per_s = _UNKNOWN
         self.room = self._room()
-        """For each `Rank`, the number of calls in flight from which a further call must wait or is refused."""
+        """For each `CallPriority`, the number of calls in flight from which a further call must wait or is refused."""
 
     @property
     def is_full(self) -> bool:

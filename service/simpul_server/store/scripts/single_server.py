@@ -12,13 +12,13 @@ from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
 
 log = logging.getLogger("simpul.store")
 
-GET_ACROSS = Script("cache.get_across", rank=Rank.BEGINNING, is_relied_on=True, spans_partitions=True)
+GET_ACROSS = Script("cache.get_across", priority=CallPriority.NEW_REQUEST, is_relied_on=True, spans_partitions=True)
 CHECK_EVERY_S = 10.0
 
 

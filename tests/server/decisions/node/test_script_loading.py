@@ -7,7 +7,7 @@ import hiredis
 import pytest
 
 from simpul_server.decisions.node.fence import _load_all
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.multiplexer import Multiplexer
 from simpul_server.store.lua_build.bundle import shipped
@@ -56,7 +56,7 @@ async def test_staging_on_a_busy_machine_refuses_no_client_call():
     async def client():
         while not loading.done():
             async with asyncio.timeout(0.5):
-                await redis.shared.send(hiredis.pack_command(("PING",)), Rank.BEGINNING)
+                await redis.shared.send(hiredis.pack_command(("PING",)), CallPriority.NEW_REQUEST)
             await asyncio.sleep(0.02)
 
     await asyncio.gather(*(client() for _ in range(5)))

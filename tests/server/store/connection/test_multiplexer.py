@@ -11,7 +11,7 @@ import pytest
 
 from simpul_server.error_registry import OutcomeUnknown, StoreBusy, StoreUnavailable
 from simpul_server.store.connection import multiplexer
-from simpul_server.store.connection.congestion import CALLS_MIN, Rank
+from simpul_server.store.connection.congestion import CALLS_MIN, CallPriority
 from simpul_server.store.connection.multiplexer import Multiplexer
 from tests.harness.support import DEADLINE_S
 
@@ -187,7 +187,7 @@ async def test_a_slow_reader_is_busy_before_memory_fills(monkeypatch: pytest.Mon
     await task
 
 
-async def test_ending_and_internal_calls_have_priority_over_beginning_calls() -> None:
+async def test_completions_and_internal_calls_have_priority_over_new_requests() -> None:
     received: list[bytes] = []
 
     async def record(reader: asyncio.StreamReader, _: asyncio.StreamWriter) -> None:
@@ -195,12 +195,12 @@ async def test_ending_and_internal_calls_have_priority_over_beginning_calls() ->
             received.append(data)
 
     async with connected(record) as (shared, _):
-        beginning = [shared.send(call(number), Rank.BEGINNING) for number in range(CALLS_MIN + 1)]
-        others = [shared.send(call(20), Rank.ENDING), shared.send(call(30), Rank.OWN)]
+        new_requests = [shared.send(call(number), CallPriority.NEW_REQUEST) for number in range(CALLS_MIN + 1)]
+        others = [shared.send(call(20), CallPriority.COMPLETION), shared.send(call(30), CallPriority.INTERNAL)]
         with pytest.raises(StoreBusy):
-            await beginning[-1]
+            await new_requests[-1]
         shared.close("enough")
-        for future in (*beginning[:-1], *others):
+        for future in (*new_requests[:-1], *others):
             with pytest.raises(OutcomeUnknown):
                 await future
         sent = b"".join(call(number) for number in (*range(CALLS_MIN), 20, 30))
@@ -209,16 +209,16 @@ async def test_ending_and_internal_calls_have_priority_over_beginning_calls() ->
 
 async def test_bulk_calls_leave_the_window_to_other_clients() -> None:
     async with connected(silence) as (shared, _):
-        bulk = [shared.send(call(number), Rank.BULK) for number in range(64)]
-        beginning = [shared.send(call(number), Rank.BEGINNING) for number in range(CALLS_MIN + 1)]
+        bulk = [shared.send(call(number), CallPriority.BULK) for number in range(64)]
+        new_requests = [shared.send(call(number), CallPriority.NEW_REQUEST) for number in range(CALLS_MIN + 1)]
         shared.close("enough")
-        errors = await asyncio.gather(*bulk, *beginning, return_exceptions=True)
+        errors = await asyncio.gather(*bulk, *new_requests, return_exceptions=True)
         assert [type(error) for error in errors] == [OutcomeUnknown] * (64 + CALLS_MIN) + [StoreUnavailable]
 
 
 async def test_an_unsent_call_fails_with_store_unavailable_when_the_connection_closes() -> None:
     async with connected(silence) as (shared, _):
-        futures = [shared.send(call(number), Rank.BEGINNING) for number in range(CALLS_MIN + 1)]
+        futures = [shared.send(call(number), CallPriority.NEW_REQUEST) for number in range(CALLS_MIN + 1)]
         shared.close("enough")
         replies = await asyncio.gather(*futures, return_exceptions=True)
         assert [type(reply) for reply in replies] == [OutcomeUnknown] * CALLS_MIN + [StoreUnavailable]

@@ -6,7 +6,7 @@ from collections import Counter
 import pytest
 
 from simpul_server.errors import SimpulError
-from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.connection.multiplexer import Multiplexer
 from tests.harness.in_process.virtual_time import VIRTUAL_TIME
 
@@ -42,11 +42,11 @@ async def load(redis, seconds):
     loop, results, longest_s = asyncio.get_running_loop(), Counter(), 0.0
     ends_s = loop.time() + seconds
 
-    async def client(rank):
+    async def client(priority):
         nonlocal longest_s
         while (began_s := loop.time()) < ends_s:
             try:
-                code = await redis.shared.send(CALL, rank)
+                code = await redis.shared.send(CALL, priority)
             except SimpulError as error:
                 code = error.code
             results[code] += 1
@@ -54,7 +54,7 @@ async def load(redis, seconds):
             if code != 1:
                 await asyncio.sleep(0.5)
 
-    await asyncio.gather(*(client(rank) for rank in (Rank.BEGINNING, Rank.ENDING) * 200))
+    await asyncio.gather(*(client(priority) for priority in (CallPriority.NEW_REQUEST, CallPriority.COMPLETION) * 200))
     return results, longest_s
 
 
