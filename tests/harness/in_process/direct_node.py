@@ -36,7 +36,7 @@ from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.memory_limit import MemoryLimit
 from simpul_server.store.lua_build.bundle import shipped
-from simpul_server.store.scripts.script_call import Place, Request, Script
+from simpul_server.store.scripts.script_call import Identity, Place, Script
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.primaries import Primaries
 from tests.harness.in_process.blocking_redis import BlockingRedis
@@ -132,7 +132,7 @@ class _Scripts(Scripts):
         self.after: dict[str, Callable[[], object]] = {}
         self.calls: list[str] = []
 
-    async def call(self, script: Script, place: Place, request: Request = NOT_REPEATED, /, **arguments: Any) -> Any:
+    async def call(self, script: Script, place: Place, request: Identity = NOT_REPEATED, /, **arguments: Any) -> Any:
         self.calls.append(script.name)
         await _act(self.before, script.name)
         reply = await super().call(script, place, request, **arguments)
