@@ -22,7 +22,7 @@ from simpul_server.decisions.generations.core import raise_limit, verdict
 from simpul_server.decisions.recovery import announcement, highest_tokens, leases
 from simpul_server.decisions.replicated.rules import forced_releases
 from simpul_server.error_registry import OutcomeUnknown, StoreRefused
-from simpul_server.lock.holds import acquisition, claim, hold
+from simpul_server.lock.holds import acquire_calls, acquisition, hold
 from simpul_server.queue import request_batcher
 from simpul_server.queue.dead_letters import dead_letter_moves
 from simpul_server.queue.delivery import consume
@@ -67,7 +67,7 @@ def _known_bug(name: str) -> Callable[[Callable[[], None]], Callable[[], None]]:
 @_known_bug("a repeated acquire reports the whole lease")
 def _whole_lease() -> None:
     async def run(self: Any) -> list[hold.Hold]:
-        return [one._replace(ttl_ms=self._claim.request.ttl_ms) for one in await real(self)]
+        return [one._replace(ttl_ms=self._calls.request.ttl_ms) for one in await real(self)]
 
     real = replace(acquisition.Acquisition, "run", run)
 
@@ -154,7 +154,7 @@ def _no_withdrawals() -> None:
 
 @_known_bug("a repeated acquire is granted a hold that an operator ended")
 def _forced_again() -> None:
-    replace(claim.Claim, "_ended_by_force", lambda *_: [])
+    replace(acquire_calls.AcquireCalls, "_ended_by_force", lambda *_: [])
 
 
 @_known_bug("a turn is taken without a new token")

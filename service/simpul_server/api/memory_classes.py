@@ -79,7 +79,7 @@ class MemoryClass:
 CACHE = MemoryClass("cache", "never refused: values are evicted, then writes are skipped and fills get no lease")
 NEW_WORK = MemoryClass("new work", "refused from {limit} %, but only if eviction cannot make room", Level.LIMIT)
 LONG_LEASE = MemoryClass("long lease", "refused from `SIMPUL_LEASE_MEMORY_PERCENT`, by default 95 %", Level.LIMIT)
-"""The class of long leases. They have a separate memory limit, which lock/holds/claim.py checks once per request."""
+"""The class of long leases. Their separate memory limit is checked once per request, by `AcquireCalls`."""
 FOLLOW_UP = MemoryClass(
     "follow-up",
     f"refused from {{critical}} %, but only if the request has more than {SMALL_REQUEST_BYTES_MAX // 1024} KiB",

@@ -8,7 +8,7 @@ group of one. The request takes its groups one after the other (see `grouped`), 
 * `checking`: it has got the last of several groups, and verifies that the earlier leases still run.
 * `restarting`: an earlier lease has ended during a wait or the check, so it releases all locks and starts over.
 
-This module decides what happens next. `Claim` makes the calls to Redis.
+This module decides what happens next. `AcquireCalls` makes the calls to Redis.
 """
 
 import asyncio
@@ -17,7 +17,7 @@ from typing import Literal, TypeGuard
 from simpul_server.api.caller import Caller
 from simpul_server.error_registry import LockLost
 from simpul_server.errors import SimpulError
-from simpul_server.lock.holds.claim import Claim
+from simpul_server.lock.holds.acquire_calls import AcquireCalls
 from simpul_server.lock.holds.hold import Hold, LeaseResult, client_ms
 from simpul_server.lock.holds.refusals import refusal
 from simpul_server.runtime.clock import steady_s
@@ -58,8 +58,8 @@ class Acquisition:
     _waiting_since: float | None = None
     _losses = 0
 
-    def __init__(self, claim: Claim, caller: Caller) -> None:
-        self._claim = claim
+    def __init__(self, calls: AcquireCalls, caller: Caller) -> None:
+        self._calls = calls
         self._caller = caller
 
     @property
@@ -71,43 +71,43 @@ class Acquisition:
         """Milliseconds from the start of the wait to the start of the first lease."""
         if self._waiting_since is None:
             return 0
-        return max(0, client_ms(min(result.sent_at for result in self._claim.taken) - self._waiting_since))
+        return max(0, client_ms(min(result.sent_at for result in self._calls.taken) - self._waiting_since))
 
     async def run(self) -> list[Hold]:
         """Take all locks and return the holds. On any failure, everything is rolled back.
 
         Raises the refusal if a lock is not granted, and LockLost if leases end while the last locks are taken.
         """
-        claim = self._claim
+        calls = self._calls
         try:
             state: State = "waiting"
-            if not (claim.may_join_at_once() and self._caller.may_park()):
+            if not (calls.may_join_at_once() and self._caller.may_park()):
                 state = await self._advance("trying", pause_at="waiting")
             if state == "waiting":
                 state = await self._caller.wait(self._advance_from_waiting())
         except BaseException as error:
             if not _has_known_outcome(error):
-                claim.roll_back_later()
+                calls.roll_back_later()
                 raise
             if not self._has_waited:
                 # The call was refused, and the request has joined no wait queue, so this group needs no withdrawal.
-                claim.is_next_group_pending = False
-            await claim.roll_back(error)
+                calls.is_next_group_pending = False
+            await calls.roll_back(error)
             raise
         if state == "refused":
             lock_number = getattr(self._refused, "number", 1)  # counted from 1; not every refusal names a lock
-            lock = claim.next_group[lock_number - 1]
-            await claim.roll_back()
-            raise refusal(lock.resource, self._refused, claim.request.request_id, claim.positions.get(lock.lock))
-        self._caller.on_response_lost(claim.roll_back_later)
-        return [hold for result in claim.taken for hold in result.holds]
+            lock = calls.next_group[lock_number - 1]
+            await calls.roll_back()
+            raise refusal(lock.resource, self._refused, calls.request.request_id, calls.positions.get(lock.lock))
+        self._caller.on_response_lost(calls.roll_back_later)
+        return [hold for result in calls.taken for hold in result.holds]
 
     async def _advance(self, state: State, pause_at: State | None = None) -> State:
         """Run the state machine until it reaches a final state or `pause_at`, and return that state."""
         while state in TRANSITIONS and state != pause_at:
             match state:
                 case "trying":
-                    event = self._event_after_try(await self._claim.try_next())
+                    event = self._event_after_try(await self._calls.try_next())
                 case "waiting":
                     event = await self._wait()
                 case "checking":
@@ -120,8 +120,8 @@ class Acquisition:
     async def _advance_from_waiting(self) -> State:
         """Run the request from its first wait to its end. This part is cancelled if the client disconnects."""
         self._waiting_since = steady_s()
-        self._deadline = asyncio.get_running_loop().time() + self._claim.request.timeout
-        self._claim.identify()
+        self._deadline = asyncio.get_running_loop().time() + self._calls.request.timeout
+        self._calls.identify()
         return await self._advance("waiting")
 
     def _event_after_try(self, result: LeaseResult) -> Event:
@@ -132,22 +132,22 @@ class Acquisition:
 
     def _may_wait(self) -> bool:
         if not self._has_waited:
-            return self._claim.request.timeout > 0
+            return self._calls.request.timeout > 0
         return asyncio.get_running_loop().time() < self._deadline
 
     async def _wait(self) -> Event:
         """Wait in the queues of the next group, and renew the earlier groups meanwhile."""
-        claim, deadline = self._claim, self._deadline
+        calls, deadline = self._calls, self._deadline
         now = asyncio.get_running_loop().time
         self._losses = 0
         result = None
-        with claim.queued(deadline, self._caller.access) as queued:
+        with calls.queued(deadline, self._caller.access) as queued:
             while result is None and now() < deadline:
-                result = await queued.wait_for_result(min(deadline, now() + claim.renewal_in_s()))
-                if claim.renewal_in_s() <= 0 and not await claim.renew():
+                result = await queued.wait_for_result(min(deadline, now() + calls.renewal_in_s()))
+                if calls.renewal_in_s() <= 0 and not await calls.renew():
                     return "lost"
         if result is None:
-            await claim.leave_queues()
+            await calls.leave_queues()
             return "timed_out"
         if result.holds:
             return self._take(result)
@@ -156,23 +156,23 @@ class Acquisition:
 
     async def _check(self) -> Event:
         """Make sure that the groups which were taken first are still held."""
-        if not self._claim.may_have_lost_some(has_waited=self._has_waited) or await self._claim.renew():
+        if not self._calls.may_have_lost_some(has_waited=self._has_waited) or await self._calls.renew():
             return "valid"
         self._losses += 1
         return "lost"
 
     async def _restart(self) -> Event:
         """Roll back all grants, because a lease has ended."""
-        first = self._claim.taken[0].holds[0]
-        await self._claim.roll_back()
+        first = self._calls.taken[0].holds[0]
+        await self._calls.roll_back()
         if self._losses == _LOSSES_MAX:
-            raise LockLost(owner=self._claim.request.owner, resource=first.keys.resource, token=first.token)
+            raise LockLost(owner=self._calls.request.owner, resource=first.keys.resource, token=first.token)
         return "rolled_back"
 
     def _take(self, result: LeaseResult) -> Event:
-        claim = self._claim
-        claim.taken.append(result)
-        claim.is_next_group_pending = False
-        if len(claim.groups) == 1:
+        calls = self._calls
+        calls.taken.append(result)
+        calls.is_next_group_pending = False
+        if len(calls.groups) == 1:
             return "got_all"
-        return "got_rest" if len(claim.taken) == len(claim.groups) else "got_part"
+        return "got_rest" if len(calls.taken) == len(calls.groups) else "got_part"

@@ -17,7 +17,7 @@ from simpul_server.lock.deadlock import detector, wait_reports
 from simpul_server.lock.deadlock.detector import DeadlockDetector
 from simpul_server.lock.deadlock.graph import Reduction
 from simpul_server.lock.deadlock.wait_reports import ReportedWait, WaitReport
-from simpul_server.lock.holds.claim import ACQUIRE, WAIT
+from simpul_server.lock.holds.acquire_calls import ACQUIRE, WAIT
 from simpul_server.lock.holds.endings import RELEASE
 from simpul_server.lock.lock_keys import LockKeys
 from simpul_server.raft.ready import Role, SoftState

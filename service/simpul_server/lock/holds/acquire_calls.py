@@ -1,6 +1,6 @@
 """The grants and wait queue entries that one acquire request has in Redis, and the calls that change them.
 
-The locks of a request are divided into groups, one for each partition. `Acquisition` calls a `Claim` to ask for the
+The locks of a request are divided into groups, one for each partition. `Acquisition` uses this class to ask for the
 next group, to renew the groups that it already has, and to roll everything back if the request fails.
 """
 
@@ -37,7 +37,7 @@ _KEPT_BEYOND_WAIT_MS = 60_000
 _ROLLBACK_FAILED = "some of the locks were granted, and Redis did not respond when they were released again"
 
 
-class Request(Protocol):
+class AcquireFields(Protocol):
     """Fields that requests for one lock and for several have in common."""
 
     owner: str
@@ -46,17 +46,17 @@ class Request(Protocol):
     request_id: str | None
 
 
-def asks_for_long_lease(request: Request) -> bool:
+def asks_for_long_lease(request: AcquireFields) -> bool:
     """Whether the request has the memory class LONG_LEASE, which a nearly full Redis refuses."""
     return request.ttl_ms > LEASE_MS_SHORT
 
 
-class Claim:
+class AcquireCalls:
     def __init__(
         self,
         context: LockContext,
         groups: tuple[Group, ...],
-        request: Request,
+        request: AcquireFields,
         identity: RequestIdentity,
         mode: str,
         *,
