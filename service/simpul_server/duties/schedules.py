@@ -13,7 +13,7 @@ import msgspec
 from simpul_server.duties.scheduler import DutyAssignment, check_duty
 from simpul_server.keys import Partition
 from simpul_server.queue.listing.measured_rates import Rates
-from simpul_server.queue.publishing.fan_out import FanOut
+from simpul_server.queue.publishing.publisher import Publisher
 from simpul_server.queue.schedules.schedule_spec import Spec, options_of, parse
 from simpul_server.queue.schedules.schedule_times import Times, due_ticks
 from simpul_server.queue.topics import Topic, Topics
@@ -77,9 +77,9 @@ def _needs_room(times: Times, spec: Spec, tick: int, now_ms: int) -> bool:
 
 
 class FireSchedules:
-    def __init__(self, scripts: Scripts, topics: Topics, fan_out: FanOut, rates: Rates) -> None:
+    def __init__(self, scripts: Scripts, topics: Topics, publisher: Publisher, rates: Rates) -> None:
         self._scripts = scripts
-        self._fan_out = fan_out
+        self._publisher = publisher
         self._rates = rates
         self._topics = topics
         self._passes: dict[int, _Pass] = {}
@@ -159,12 +159,12 @@ class FireSchedules:
 
     async def _publish(self, topic: Topic, assigned: DutyAssignment, tick: bytes, messages: list[str]) -> Reply:
         async def send() -> Reply:
-            keys = self._fan_out.queue_keys(topic)
+            keys = self._publisher.queue_keys(topic)
             reply: Reply = await self._scripts.call(
                 PUBLISH_SCHEDULED, topic, keys=keys, items=messages, **assigned._asdict(), tick=tick
             )
             return reply
 
-        reply = await self._fan_out.retry_until_current(topic, send)
+        reply = await self._publisher.retry_until_current(topic, send)
         check_duty(reply, topic.partition)
         return reply

@@ -60,13 +60,13 @@ async def run_schedule(queues: QueueContext, request: RunScheduleRequest) -> Sch
     (message_id,) = queues.ids_of([OutgoingMessage(msgspec.Raw(data))], request.request_id)
 
     async def send() -> Reply:
-        keys = queues.fan_out.queue_keys(topic)
+        keys = queues.publisher.queue_keys(topic)
         reply: Reply = await queues.scripts.call(
             RUN_SCHEDULE, topic, identity, keys=keys, id=message_id, data=data, options=options
         )
         return reply
 
-    reply = await queues.fan_out.retry_until_current(topic, send)
+    reply = await queues.publisher.retry_until_current(topic, send)
     if reply.code == "schedule_unknown":
         raise ScheduleUnknown(topic=request.topic, name=request.name)
     if not reply.is_ok:

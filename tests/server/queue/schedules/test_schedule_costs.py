@@ -29,7 +29,7 @@ async def add_due(direct_node: DirectNode, name: str, days_ago: int = 1, topic: 
 @pytest.fixture
 def duty(direct_node: DirectNode) -> FireSchedules:
     return FireSchedules(
-        direct_node.scripts, direct_node.queues.topics, direct_node.queues.fan_out, direct_node.queues.rates
+        direct_node.scripts, direct_node.queues.topics, direct_node.queues.publisher, direct_node.queues.rates
     )
 
 
