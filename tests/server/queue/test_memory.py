@@ -33,5 +33,5 @@ def test_outcomes_are_kept_as_long_as_they_fit_at_their_rate(
     queue_memory, partition = memory.QueueMemory(scripts), Keys("test").partitions[0]
     times = [number / per_s for number in range(5 * per_s)]
     monkeypatch.setattr(memory, "steady_s", iter(times).__next__)
-    *_, last = (queue_memory.drain_identity(partition, RequestIdentity(b"id", b"print"), deliveries) for _ in times)
+    *_, last = (queue_memory.with_outcome_ttl(partition, RequestIdentity(b"id", b"print"), deliveries) for _ in times)
     assert (last.keep_ms or KEEP_MS) / 1000 == pytest.approx(expected_s, rel=0.02)

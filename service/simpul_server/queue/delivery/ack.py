@@ -217,7 +217,7 @@ async def _acknowledge(
     with Changes(are_made=True):
         while len(codes) < len(receipts):
             part = slice(len(codes), len(codes) + batch_size)
-            identity = queues.memory.drain_identity(topic.partition, identities.next())
+            identity = queues.memory.with_outcome_ttl(topic.partition, identities.next())
             items = list(chain.from_iterable(receipts[part]))
             call_part = partial(_call_with_results, queues, results[part], items=items)
             if part.stop < len(receipts):
@@ -281,7 +281,7 @@ def checked_result(field: str, result: msgspec.Raw | UnsetType) -> bytes:
 
 def _identity(queues: QueueContext, topic: Topic, request: AckRequest) -> RequestIdentity:
     identity = identity_of("queue.ack", request, request.request_id)
-    return queues.memory.drain_identity(topic.partition, identity, request.max if request.then else 0)
+    return queues.memory.with_outcome_ttl(topic.partition, identity, request.max if request.then else 0)
 
 
 def _count_acks(queues: QueueContext, topic: Topic, done: Acked | BatchAcked) -> Acked | BatchAcked:
