@@ -1,5 +1,7 @@
-"""A script that repeats the rules of another is outdated once that one has changed."""
+"""A twin, which repeats the rules of other files for speed, is outdated once one of those has changed."""
 
+import re
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -7,28 +9,53 @@ import pytest
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.linker import Linker
 from simpul_server.store.lua_build.repeated_rules import hash_of
+from tests.harness.in_process.direct_node import GENERATION, DirectNode
 from tests.harness.nodes.edited_releases import Edits, edited_scripts
+from tests.harness.support import ROOT, eventually
 
-SINGLE, COMBINED = "lua/cache/rate_limits/rate_limit.lua", "lua/cache/rate_limits/rate_limit_combined.lua"
-CAP = (("tonumber(ARGV.limit)", "math.min(tonumber(ARGV.limit), 2)"),)
+REPEATS = [
+    pytest.param(twin, (twin.parent / name).resolve(), expected, id=f"{twin.stem} repeats {name}")
+    for twin in sorted((ROOT / "lua").rglob("*.lua"))
+    for name, expected in re.findall(r"--- @repeats (\S+) (\w+)", twin.read_text())
+]
+SINGLE, TWIN = "lua/cache/put.lua", "lua/cache/put_combined.lua"
+CAP = (("ARGV.ttl_ms", "math.min(ARGV.ttl_ms, 60000)"),)
+TWIN_CAP = (("ARGV[FIRST.ttl_ms + args_at]", "math.min(ARGV[FIRST.ttl_ms + args_at], 60000)"),)
 
 
-def test_combined_rate_limit_names_the_current_single_script() -> None:
-    current = hash_of(bundle.sources_dir() / "cache/rate_limits/rate_limit.lua")
-    advice = f"Make your change in {COMBINED} too, and put {current} into its line @repeats."
-    assert not bundle.shipped().scripts["cache.rate_limit_combined"].is_outdated, advice
+def is_outdated(root: Path, twin: str | Path) -> bool:
+    return bundle.build_script(Linker(root / "lua"), root / "lua", root / twin).is_outdated
+
+
+@pytest.mark.parametrize(("twin", "original", "expected"), REPEATS)
+def test_twin_names_the_current_hash_of_each_file_that_it_repeats(twin: Path, original: Path, expected: str) -> None:
+    current = hash_of(original)
+    assert expected == current, f"Make your change of {original} in {twin} too, and put {current} into its @repeats."
 
 
 @pytest.mark.parametrize(
-    ("edits", "is_outdated"),
+    ("edits", "expected"),
     [
         ({SINGLE: CAP}, True),
-        ({SINGLE: CAP, COMBINED: (("--- @repeats", "-- It repeats"),)}, False),
-        ({SINGLE: (("\nlocal", " -- a remark\r\n\tlocal"),)}, False),
-        ({"lua/lib/sliding_window.lua": (("= 50", "= 25"),)}, False),
+        ({SINGLE: CAP, TWIN: TWIN_CAP}, True),
+        ({SINGLE: CAP, TWIN: (("--- @repeats", "-- It repeats"),)}, False),
+        ({TWIN: TWIN_CAP}, False),
+        ({SINGLE: (("\nlocal", " -- a remark\n\tlocal"),)}, False),
+        ({SINGLE: (("\n", "\r\n"),), TWIN: (("\n", "\r\n"),)}, False),
+        ({"lua/lib/idempotency.lua": (("\nreturn Idempotency", "\nIdempotency.more = 1\nreturn Idempotency"),)}, False),
     ],
-    ids=["edited", "line removed", "comments and layout", "module of both"],
+    ids=["edited", "both edited", "lines removed", "twin edited", "comments", "line ends", "module of both"],
 )
-def test_only_an_edit_that_the_combined_script_lacks_outdates_it(tmp_path: Path, edits: Edits, is_outdated) -> None:
-    root = edited_scripts(tmp_path, edits) / "lua"
-    assert bundle.build_script(Linker(root), root, tmp_path / COMBINED).is_outdated == is_outdated
+def test_only_an_edit_that_the_twin_may_lack_outdates_it(tmp_path: Path, edits: Edits, expected: bool) -> None:
+    assert is_outdated(edited_scripts(tmp_path, edits), TWIN) == expected
+
+
+async def test_edit_of_get_leaves_the_combining_of_other_calls_on(direct_node: DirectNode, tmp_path: Path) -> None:
+    """The check for a sharded Redis, on which that combining depends, also calls cache.get_across."""
+    root = edited_scripts(tmp_path, {"lua/cache/get.lua": (("\nreturn reply", "\nreturn (reply)"),)}) / "lua"
+    twin = bundle.build_script(Linker(root), root, root / "cache/get_across.lua")
+    edited = replace(bundle.shipped(), version="edited", scripts={**bundle.shipped().scripts, twin.name: twin})
+    direct_node.scripts.activate(edited, GENERATION, b"%d.set" % GENERATION)
+    await direct_node.ask("/cache/mget", keys=list("abcdefgh"), consistency="strong")
+    assert twin.name not in direct_node.scripts.calls
+    await eventually(direct_node.caches.single_server.is_confirmed, "the check")
