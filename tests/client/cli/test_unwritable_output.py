@@ -1,0 +1,41 @@
+"""Commands whose standard output is full, closed or read-only."""
+
+import os
+import subprocess
+from collections.abc import Callable
+
+import pytest
+from simpul import Simpul
+
+from tests.client.cli.processes import PROGRAM
+from tests.harness.support import DEADLINE_S
+
+pytestmark = pytest.mark.slow
+
+FULL, BAD = "No space left on device", "Bad file descriptor"
+
+
+@pytest.mark.parametrize(
+    ("line", "cause"),
+    [
+        ("queue consume $NAME --max 2 > /dev/full", FULL),
+        ("queue consume $NAME --max 2 >&-", BAD),
+        ("queue consume $NAME --json 1< /dev/null", BAD),
+        ("queue export $NAME > /dev/full", FULL),
+        ("queue export $NAME >&-", BAD),
+        ("status > /dev/full", FULL),
+    ],
+)
+def test_unwritable_output_is_reported_in_one_line_and_loses_no_message(
+    sp: Simpul, urls: list[str], name: Callable[[], str], line: str, cause: str
+) -> None:
+    if "/dev/full" in line and not os.path.exists("/dev/full"):
+        pytest.skip("this system has no /dev/full")
+    topic = sp.topic(name())
+    topic.publish_many([1, 2])
+    env = os.environ | {"SIMPUL_URL": urls[0], "NAME": topic.name}
+    done = subprocess.run(
+        ["sh", "-c", f"{PROGRAM} {line}"], env=env, capture_output=True, text=True, timeout=DEADLINE_S, check=False
+    )
+    assert (done.returncode, done.stderr) == (1, f"simpul: the standard output cannot be written: {cause}\n")
+    assert [(message.data, message.attempt) for message in topic.consume(2)] == [(1, 1), (2, 1)]
