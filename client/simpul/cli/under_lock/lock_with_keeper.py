@@ -79,7 +79,11 @@ def _run_command(keeper: int, connection: socket.socket, command: tuple[str, ...
             running.processes.end(options.ttl * _GRACE_SHARE)
 
     watcher = process_group.start_thread_without_signals(watch_keeper)
-    code = _finish(keeper, connection, running.wait())
+    code = running.wait()
+    if code == 0 and options.once is not None and not running.stop_signal:
+        # In an outage, the keeper needs up to a minute to record the period. It can do that alone.
+        signal.signal(signal.SIGINT, signal.SIG_DFL)
+    code = _finish(keeper, connection, code)
     watcher.join()
     if code == 0 and options.once is not None and running.stop_signal:
         report(
