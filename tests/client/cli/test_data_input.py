@@ -55,6 +55,27 @@ def test_ordinary_text_gets_no_warning(name: Name) -> None:
     assert warnings_of("queue", "publish", name(), stdin="\n".join([*texts, "-", f"@{__file__}"])) == ""
 
 
+def test_commit_hash_that_is_a_number_is_sent_with_one_warning(sp: Simpul, name: Name) -> None:
+    key = name()
+    for words, stdin in (
+        (("cache", "put", key, "4207e51"), ""),
+        (("cache", "put", key), "4207e51\n"),
+        (("queue", "publish", key, "4207e51", "12345678901e2"), ""),
+        (("queue", "publish", key), "4207e51\n1e00001\n"),
+    ):
+        (warning,) = warnings_of(*words, stdin=stdin).splitlines()
+        assert "is sent as a number" in warning
+    assert sp.get(key) == 4207e51
+
+
+def test_other_numbers_and_hashes_get_no_warning(sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name())
+    numbers = ["1e6", "207e51", "4.207e54", "4207e+51", "4207E51", "-4207e51", "4207051", "[4207e51]"]
+    strings = ["0207e51", "4207f51", "42e7051"]  # no valid JSON, or too large for a number
+    assert warnings_of("queue", "publish", topic.name, *numbers, '"4207e51"', *strings) == ""
+    assert [message.data for message in topic.peek()][len(numbers) :] == ["4207e51", *strings]
+
+
 def test_json_on_several_lines_is_published_by_line_with_one_warning(sp: Simpul, name: Name) -> None:
     topic = sp.topic(name())
     (warning,) = warnings_of("queue", "publish", topic.name, stdin="[\n  1,\n  2\n]\n[3,\n4]").splitlines()
