@@ -1,4 +1,4 @@
-"""Runs the version of pyright that the Makefile pins."""
+"""Runs the version of pyright that tools/make/programs.mk pins."""
 
 import subprocess
 import sys

@@ -34,7 +34,7 @@ def install(folder: Path, python: str) -> subprocess.CompletedProcess[str]:
     ids=["no wheel", "no space"],
 )
 def test_failed_install_names_its_cause_and_another_python_then_works(tmp_path: Path, pip: str, cause: str) -> None:
-    (tmp_path / "tools").mkdir()
+    shutil.copytree(ROOT / "tools/make", tmp_path / "tools/make")
     for name in ("Makefile", "pyproject.toml", "constraints.txt", "tools/pip-install"):
         shutil.copy(ROOT / name, tmp_path / name)
     for version, command in {"3.15": pip, "3.13": "true"}.items():

@@ -14,7 +14,8 @@ from tests.harness.support import ROOT
 from tests.install.metadata import CLIENT
 
 PYTHONS = re.findall(r"Python :: (3\.\d+)", "\n".join(CLIENT["classifiers"]))
-CORE_PACKAGES = re.search(r"^CORE_PACKAGES := (.+)", (ROOT / "Makefile").read_text(), re.MULTILINE)[1].split()
+ENVIRONMENT_RULES = (ROOT / "tools/make/environment.mk").read_text()
+CORE_PACKAGES = re.search(r"^CORE_PACKAGES := (.+)", ENVIRONMENT_RULES, re.MULTILINE)[1].split()
 
 
 @pytest.mark.parametrize("python", PYTHONS)
