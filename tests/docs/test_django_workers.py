@@ -48,6 +48,10 @@ def test_result_example_prints_what_its_comment_shows(tmp_path: Path, nodes: str
         assert shell(project, nodes, RESULT) == shown
 
 
+def test_worker_exits_after_its_time_budget(tmp_path: Path, nodes: str) -> None:
+    manage(create_project(tmp_path), *DJANGO_WORKER[1:], "--stop-after", "100ms", SIMPUL_URL=nodes)
+
+
 CELERY_TASK = """
 from celery import shared_task
 from django.core.cache import cache

@@ -329,7 +329,9 @@ class Simpul(CacheClient):
     def _topic_of(self, topic: str | Topic[Any]) -> Topic[Any]:
         return topic if isinstance(topic, Topic) else self.topic(require_topic_name(topic))
 
-    def run_workers(self, *, stop_timeout: Seconds | None = None, burst: bool = False) -> None:
+    def run_workers(
+        self, *, stop_timeout: Seconds | None = None, burst: bool = False, stop_after: Seconds | None = None
+    ) -> None:
         """Run the tasks and the functions of `topic.worker` until SIGTERM or Ctrl-C.
 
         The workers then finish the messages that they are handling, and requeue those that they have only prefetched.
@@ -337,10 +339,14 @@ class Simpul(CacheClient):
         stopped, such as a busy thread, this ends the process instead of returning.
 
         With `burst`, this also returns when no job is due or running. It raises the error of an outage after a minute.
+
+        After `stop_after` seconds, no job begins, and a durable job is requeued before its next step, without using an
+        attempt. Nothing is interrupted: this returns when the running jobs and steps have ended. With that option, a
+        program that has its own handler for SIGTERM keeps it, and no signal stops the workers.
         """
         from simpul.blocking.workers import run_workers  # noqa: PLC0415 - most programs have no workers
 
-        run_workers(self, self._workers, stop_timeout, burst)
+        run_workers(self, self._workers, stop_timeout, burst, stop_after)
 
     def running_workers(self, *, stop_timeout: Seconds | None = None) -> AbstractContextManager[None]:
         """Run the workers in the background until the end of the `with` block, for example in a web server.
@@ -364,9 +370,7 @@ class Simpul(CacheClient):
         """
         found, cursor = list[ListedTopic](), None
         while len(found) < max:
-            page = topic_admin.topics(
-                self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body
-            )
+            page = topic_admin.topics(self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body)
             found += page.topics
             if (cursor := page.cursor) is None:
                 break

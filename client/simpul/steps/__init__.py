@@ -6,6 +6,7 @@
     idleness     can anything else still run? `busy_locks` bounds the wait for locks.
     step_order   which stored outcome returns next? For a late worker, `backlog` says which is stored next.
     delivery     is the job suspended, acked or nacked?
+    step_gate    may a new step begin after the worker's time budget?
     streams/     what goes to the job's stream?
 
 For example, `RunningJob.await_signal` goes through these calls:

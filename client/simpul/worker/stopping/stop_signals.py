@@ -41,6 +41,10 @@ def catch(action: Callable[[], None]) -> Callable[[], None]:
     return end
 
 
+def has_sigterm_handler() -> bool:
+    return signal.getsignal(signal.SIGTERM) != signal.SIG_DFL
+
+
 def ignore() -> None:
     """Ignores the signals in a child process, whose parent decides when it ends. A supervisor may send them to all
     processes of a service. SIG_IGN would be inherited by the programs that a function starts.

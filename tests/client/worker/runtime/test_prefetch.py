@@ -9,6 +9,7 @@ import pytest
 from msgspec import Raw
 from simpul import AsyncSimpul, api_types
 from simpul.common import clock
+from simpul.worker.budget import Budget
 from simpul.worker.pipeline.delivery import Deliveries, Delivery
 from simpul.worker.pipeline.dispatcher import Dispatcher
 from simpul.worker.pipeline.handler_pool import Tasks
@@ -54,7 +55,7 @@ class Backlog:
         client = AsyncSimpul(UNUSED_URL)
         client.topic("mails").worker(concurrency=CONCURRENCY)(handle)
         self._deliveries = Deliveries(client, client._workers[0], SimpleNamespace(add=lambda *_: None))
-        dispatcher = Dispatcher(self._deliveries, self, Tasks)
+        dispatcher = Dispatcher(self._deliveries, self, Tasks, Budget(None))
         async with asyncio.TaskGroup() as group:
             coroutines = [dispatcher.dispatch(self), dispatcher.requeue_stuck(), dispatcher.watch_running(leases=None)]
             loops = [group.create_task(coroutine) for coroutine in coroutines]
