@@ -12,6 +12,7 @@ from tests.model.fan_machine import FanMachine
 from tests.model.lock_machine import LockMachine
 from tests.model.modes_machine import ModesMachine
 from tests.model.queue_machine import QueueMachine
+from tests.model.requeue_machine import RequeueMachine
 from tests.model.several_machine import SeveralMachine
 from tests.model.topic_machine import TopicMachine
 from tests.model.world import STEPS_PER_RUN, World, explore
@@ -22,6 +23,7 @@ MACHINES: dict[str, type[World]] = {
     "lock": LockMachine,
     "several": SeveralMachine,
     "queue": QueueMachine,
+    "requeue": RequeueMachine,
     "topic": TopicMachine,
     "fan": FanMachine,
     "cache": CacheMachine,

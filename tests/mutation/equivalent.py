@@ -9,7 +9,6 @@ _REASONS = {
     "lua/queue/lib/delivery/process_due.lua:clear_head:never:2": "the loop behind it takes them one by one",
     "lua/queue/lib/delivery/process_due.lua:clear_head:never:3": "the loop behind it takes them one by one",
     "lua/queue/lib/delivery/take.lua:plainly:boundary:2": "an exactly full reply may end here or after one more",
-    "lua/queue/delivery/undeliver.lua:put_back_in_order:drop:2": "a message that is made ready leaves its old place",
     "cache/near/audit.py:Auditor._follow:boundary:1": "two readings of a clock are never equal",
     "cache/near/audit.py:Auditor._follow:boundary:2": "two readings of a clock are never equal",
     "cache/near/audit.py:Auditor.step:boundary:1": "copies whose time is up are not drawn",

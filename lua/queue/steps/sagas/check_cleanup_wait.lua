@@ -93,7 +93,7 @@ end
 -- The period begins at the cleanup's first delivery. After an import, that time is missing or rounded to the second, so the
 -- publish time serves as a lower bound.
 local delivered = redis.call("HGET", queue.messages, Record.delivery_field .. cleanup) or ""
-local first_taken_ms = math.floor(Record.first_taken_us(delivered) / 1000)
+local first_taken_ms = math.floor(Record.sort_time_us(delivered) / 1000)
 local from_ms = math.max(first_taken_ms, Record.published_ms(ReadBudget.read_record(queue, cleanup)) or 0)
 local to_ms = from_ms <= minute_ago_ms and period_end_ms(cleanup, delivered)
 return to_ms and { OK, cleanup, from_ms, to_ms } or { OK }

@@ -24,7 +24,7 @@ class UndeliverRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Which deliveries to requeue."""
 
     receipts: Annotated[list[Receipt], Meta(max_length=CONSUME_BATCH_MAX)]
-    """Receipts of the deliveries, in the order of delivery."""
+    """Receipts of the deliveries."""
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
 
@@ -48,8 +48,7 @@ class Undelivered(msgspec.Struct):
 )
 async def undeliver(queues: QueueContext, request: UndeliverRequest) -> Undelivered:
     """Requeue messages that you have not started. Each is ready again at its old position, and the delivery does not
-    count as an attempt. Messages that were consumed together keep their order only if one request names them, in that
-    order."""
+    count as an attempt. You may return the messages in any order, and in any number of requests."""
     receipts = receipt_format.parse_all("receipts", request.receipts)
     if not receipts:
         return Undelivered(0)
