@@ -35,7 +35,7 @@ class TracedOperation(OperationEndpoint):
         super().__init__(operation, services)
         self._span_name = f"POST {operation.path}"
         self._attributes = {"http.request.method": "POST", "http.route": operation.path}
-        performs, kind = self.operation.performs, operation.request
+        performs, kind = self.operation.perform_by_type, operation.request
         performs[kind] = partial(_perform, performs[kind], operation.package == "simpul_server.queue")
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:

@@ -29,7 +29,7 @@ from simpul_server.queue.delivery import consume
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.durability import barrier
 from simpul_server.store.lua_build import bundle
-from simpul_server.store.scripts import scripts, withdrawals
+from simpul_server.store.scripts import recovery, withdrawals
 from tests.simulator.forks import in_fork
 from tests.simulator.patches import Edit, before, constants, function, never, replace, replace_in_lua, text
 from tests.simulator.plan import Spec
@@ -194,7 +194,7 @@ def _error_is_refusal() -> None:
         error = real(text, address)
         return StoreRefused(reason=text) if isinstance(error, OutcomeUnknown) else error
 
-    real = replace(scripts, "typed_error", typed_error)
+    real = replace(recovery, "typed_error", typed_error)
     # The bug also needs scripts that fail when they are not allowed to publish.
     names = (
         "lock/lib/wait_queue",

@@ -15,6 +15,7 @@ from dataclasses import dataclass, replace
 from enum import IntEnum
 from typing import Any, NamedTuple
 
+from simpul_server.api.request import Request
 from simpul_server.limits import SMALL_REQUEST_BYTES_MAX, SMALL_RESULT_BYTES_MAX, TINY_TEXT_BYTES_MAX
 
 
@@ -74,6 +75,23 @@ class MemoryClass:
         self, condition: str, other: "MemoryClass", applies: Callable[[Any], bool] | None = None
     ) -> "MemoryClass":
         return replace(self, special_case=SpecialCase(condition, other, applies))
+
+    def exempt_work_in_progress(self, request: Request) -> None:
+        """Let the current request's writes pass if it comes from a job's step, or is within `exempt_bytes`.
+
+        They then pass even when new work is refused. A job whose step makes a write can finish, and free its own
+        memory, only after that write.
+        """
+        if request.is_in_step:
+            REFUSED_FROM.set(Level.OVERDRAWN)
+        elif len(request.body) <= self.exempt_bytes:
+            REFUSED_FROM.set(None)
+
+    def apply_special_case(self, decoded: Any) -> None:
+        """Give the current request the class of `special_case`, if its fields make it such a case."""
+        case = self.special_case
+        if case and case.applies and case.applies(decoded):
+            REFUSED_FROM.set(case.memory.refused_from)
 
 
 CACHE = MemoryClass("cache", "never refused: values are evicted, then writes are skipped and fills get no lease")

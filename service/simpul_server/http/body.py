@@ -1,5 +1,6 @@
 """Reads a request body within its size limit, and decodes it into a request type. Refusals name the field."""
 
+import asyncio
 import re
 from collections.abc import Callable, Iterable
 from typing import TypeVar
@@ -13,6 +14,9 @@ from simpul_server.error_registry import BodyNotJson, FieldInvalid, FieldMissing
 from simpul_server.errors import SimpulError
 
 Request = TypeVar("Request", bound=msgspec.Struct)
+
+LONG_BYTES = 256 * 1024
+"""The size above which a body or response takes several event-loop iterations, so that other requests can run."""
 
 
 async def read_body(receive: Receive, limit_bytes: int) -> bytes:
@@ -28,6 +32,12 @@ async def read_body(receive: Receive, limit_bytes: int) -> bytes:
         if not message.get("more_body", False):
             break
     return b"".join(chunks)
+
+
+async def pause_after(body: bytes) -> None:
+    """Let other requests run between two passes over a long body."""
+    if len(body) > LONG_BYTES:
+        await asyncio.sleep(0)
 
 
 def idempotency_key(headers: Iterable[tuple[bytes, bytes]]) -> str | None:
@@ -68,7 +78,7 @@ _JSON_WORDS = {
 GOT_A_FRACTION = f"got {_JSON_WORDS['float']}"
 """How the reason in FieldInvalid ends if an integer field has a number such as 1000.0 or 1e3.
 
-operation_endpoint.py looks for this ending, and then accepts the number if its value is whole.
+body_decoder.py looks for this ending, and then accepts the number if its value is whole.
 """
 _NAMED = re.compile(r"`([^`]*)`")
 _SHELL_QUOTING = re.compile(rb"""\s*(?:'\s*\{|\{\s*(?:\\|\w+\s*:))""")

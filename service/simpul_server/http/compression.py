@@ -12,6 +12,8 @@ import msgspec
 
 from simpul_server.error_registry import EncodingUnsupported
 from simpul_server.http.api_document.descriptions import structs_in
+from simpul_server.http.body import pause_after
+from simpul_server.http.problem import HttpResponse, headers_of
 from simpul_server.runtime.shielding import shielded
 
 GZIP_BYTES_MIN = 16 * 1024
@@ -42,6 +44,14 @@ def holds_payloads(replies: Iterable[type[msgspec.Struct]]) -> bool:
     """Whether one of these types contains JSON of clients, which may be long."""
     fields = (field for kind in structs_in(list(replies)).values() for field in msgspec.structs.fields(kind))
     return any(msgspec.Raw in (field.type, *get_args(field.type)) for field in fields)
+
+
+async def long_response(body: bytes, *, may_compress: bool) -> HttpResponse:
+    """The successful response with a body that may be long. It is compressed if that is allowed and worthwhile."""
+    if may_compress and (packed := await gzipped(body)) is not None:
+        return 200, [*headers_of(packed), *GZIPPED], packed
+    await pause_after(body)
+    return 200, None, body
 
 
 async def gzipped(body: bytes) -> bytes | None:

@@ -6,7 +6,8 @@ from typing import Any
 from starlette.types import Receive, Scope, Send
 
 from simpul_server.access.keyring import Keyring
-from simpul_server.api.invoke import PROBES, BoundOperation
+from simpul_server.api.bound_operation import BoundOperation
+from simpul_server.api.invoke import PROBES
 from simpul_server.api.memory_classes import REFUSED_FROM
 from simpul_server.api.operation import Operation, Services
 from simpul_server.api.read import Read

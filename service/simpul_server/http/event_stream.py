@@ -49,7 +49,7 @@ class StreamEndpoint(ReadEndpoint):
                 events = await stream_open.enter_async_context(aclosing(stream.events(last_id)))
                 first_events = await anext(events)
             except Exception as error:
-                await send_response(send, *problem(self.operation.note_refusal(error, caller)))
+                await send_response(send, *problem(self.operation.record_error(error, caller)))
                 return
             await send({"type": "http.response.start", "status": 200, "headers": _HEADERS})
             try:

@@ -5,7 +5,7 @@ from typing import Any, Protocol
 
 import msgspec
 
-from simpul_server.api.invoke import BoundOperation
+from simpul_server.api.bound_operation import BoundOperation
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.api.request import Fields
 from simpul_server.errors import SimpulError

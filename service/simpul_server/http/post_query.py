@@ -4,14 +4,21 @@ Messages never have a value from the query, because gateways put credentials the
 """
 
 import re
+from functools import cached_property
 from typing import Any
 from urllib.parse import parse_qsl
 
 import msgspec
 
-from simpul_server.error_registry import FieldInvalid
-from simpul_server.http.body import UNREADABLE, finder
+from simpul_server.api.remote_caller import RemoteCaller
+from simpul_server.error_registry import BodyTooLarge, FieldInvalid
+from simpul_server.http.body import UNREADABLE, finder, pause_after
+from simpul_server.http.body_decoder import TypeChecks
+from simpul_server.http.compression import GZIP_BYTES_MIN, long_response
+from simpul_server.http.exchange import Exchange, RequestHandler
 from simpul_server.http.field_hints import FieldHints
+from simpul_server.http.loose_bodies import in_utf8
+from simpul_server.http.problem import HttpResponse
 
 REMOVAL_TARGETS = {
     "/queue/purge": ("topic", "subscription", "state", "ids", "group"),
@@ -127,3 +134,44 @@ def with_warning(reply: bytes, warning: str) -> bytes:
         return b"%b %b}" % (reply.removesuffix(b'"}'), msgspec.json.encode(warning).removeprefix(b'"'))
     separator = b"" if reply == b"{}" else b","
     return b'%b%b"warning":%b}' % (reply[:-1], separator, msgspec.json.encode(warning))
+
+
+class QueryHandler:
+    """Handles an operation's requests that have a query string, so that other requests skip the check of it."""
+
+    def __init__(self, endpoint: RequestHandler, checks: TypeChecks, body_bytes_max: int) -> None:
+        self.operation = endpoint.operation
+        self.with_combining: RequestHandler = self
+        self._endpoint = endpoint
+        self._checks = checks
+        self._body_bytes_max = body_bytes_max
+
+    @cached_property
+    def _rules(self) -> QueryRules:
+        return QueryRules(self.operation.path, self._checks.hints)
+
+    async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
+        takes_gzip = exchange.head.takes_gzip
+        # The response is compressed here rather than by the endpoint, because a warning may be added to it first.
+        exchange.head = msgspec.structs.replace(exchange.head, takes_gzip=False)
+        status, headers, reply = await self._endpoint.handle(exchange, caller)
+        if exchange.warning:
+            reply = with_warning(reply, exchange.warning)
+        if headers is not None:
+            resized = dict(headers) | {b"content-length": b"%d" % len(reply)}
+            return status, list(resized.items()), reply
+        return await long_response(
+            reply, may_compress=takes_gzip and len(reply) >= GZIP_BYTES_MIN and self._checks.has_payloads
+        )
+
+    async def decode(self, exchange: Exchange) -> Any:
+        if len(exchange.body) > self._body_bytes_max:
+            raise BodyTooLarge(limit_bytes=self._body_bytes_max)
+        query = PostQuery(self._rules, exchange.head.target, in_utf8(exchange.body))
+        await pause_after(exchange.body)
+        try:
+            request = await self._endpoint.decode(exchange)
+            query.compare(request)
+        finally:
+            exchange.warning = query.warning
+        return request

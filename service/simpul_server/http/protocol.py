@@ -18,17 +18,17 @@ from uvicorn.protocols.http.httptools_impl import STATUS_LINE
 from uvicorn.protocols.utils import get_local_addr
 
 from simpul_server.access.keyring import Keyring
-from simpul_server.api.invoke import BoundOperation
+from simpul_server.api.bound_operation import BoundOperation
 from simpul_server.api.remote_caller import CallerGone
 from simpul_server.api.traffic import Traffic
 from simpul_server.error_registry import BodyTooLarge
 from simpul_server.http.app import Application
 from simpul_server.http.asgi_cycle import AsgiCycle
+from simpul_server.http.body import LONG_BYTES
 from simpul_server.http.connection import Connection
 from simpul_server.http.exchange import Exchange, RequestHandler
 from simpul_server.http.heads import Heads
 from simpul_server.http.http_caller import CONNECTION, ConnectedCaller, refusal_of_key
-from simpul_server.http.operation_endpoint import LONG_BYTES
 from simpul_server.http.problem import CLOSE, Headers, closing, headers_of
 from simpul_server.http.routes import Routes
 from simpul_server.runtime.hang_up import watch_hang_up
@@ -77,7 +77,7 @@ class OperationsProtocol(Connection):
         """Refuse the API key of a client that waits for `100 Continue`, unless its body has arrived meanwhile."""
         if exchange is self._parser.arriving and exchange.refusal and not self.is_abandoned:
             caller = ConnectedCaller(self.keyring, exchange.head.authorization, self)
-            self._refuse(operation.note_refusal(exchange.refusal, caller), None)
+            self._refuse(operation.record_error(exchange.refusal, caller), None)
 
     def on_request(self, exchange: Exchange) -> None:
         self._is_busy = True

@@ -4,7 +4,8 @@ from typing import Any
 
 import msgspec
 
-from simpul_server.api.invoke import internal_error, invoke
+from simpul_server.api.bound_operation import internal_error
+from simpul_server.api.invoke import invoke
 from simpul_server.api.operation import Services
 from simpul_server.api.read import Read, Text, Versioned
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller

@@ -12,7 +12,7 @@ from typing import Any
 
 import httptools
 
-from simpul_server.api.invoke import internal_error
+from simpul_server.api.bound_operation import internal_error
 from simpul_server.error_registry import BodyTooLarge, HeadTooLarge, RequestMalformed
 from simpul_server.errors import SimpulError
 from simpul_server.http.connection_limits import Step

@@ -7,7 +7,7 @@ import pytest
 
 from simpul_server.catalog import OPERATIONS
 from simpul_server.error_registry import FieldInvalid
-from simpul_server.http.operation_endpoint import TypeChecks
+from simpul_server.http.body_decoder import TypeChecks
 from simpul_server.http.text_count import TextCount
 from simpul_server.limits import TEXTS_MAX
 from simpul_server.queue.admin.import_messages import ImportRequest
@@ -40,7 +40,7 @@ def test_checks_that_are_built_on_first_use_work_for_every_operation() -> None:
         checks.texts.check(b"{}")
         assert checks.loose.normalized(b"{}") == b"{}"
         assert checks.hints.explained(refusal) is refusal
-        assert isinstance(checks.may_be_long, bool)
+        assert isinstance(checks.has_payloads, bool)
 
 
 def test_list_of_objects_without_payloads_is_limited_by_its_texts_alone() -> None:

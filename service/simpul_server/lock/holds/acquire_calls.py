@@ -94,7 +94,7 @@ class AcquireCalls:
         if asks_for_long_lease(request):
             for locks in groups:
                 text_bytes = sum(len(lock.name_in_keys) + len(self._owner) + len(detail) for lock in locks)
-                context.scripts.take_long_leases(locks[0].partition, len(locks), text_bytes)
+                context.scripts.reserve_long_leases(locks[0].partition, len(locks), text_bytes)
 
     @property
     def next_group(self) -> Group:
@@ -133,7 +133,7 @@ class AcquireCalls:
         if not context.waiting.may_follow_others(lock) or self.request.timeout <= 0:
             return False
         is_plain = self._mode == "exclusive" and not self._is_reentrant and self.groups == ((lock,),)
-        return is_plain and context.scripts.is_prompt(ACQUIRE, lock.partition)
+        return is_plain and context.scripts.is_immediate(ACQUIRE, lock.partition)
 
     async def try_next(self) -> LeaseResult:
         """Ask for the next group without joining its queues."""

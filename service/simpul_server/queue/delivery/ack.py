@@ -204,7 +204,7 @@ async def _acknowledge(
     has_results = request.result is not UNSET or isinstance(request.results, list)
     results = await _results_of(request) if has_results else []
     call = partial(_call_with_results, queues, results) if results else queues.topics.call
-    if queues.scripts.takes_calls(topic.partition):
+    if queues.scripts.accepts_new_calls(topic.partition):
         queues.waiting_consumers.job_notices.wake_early(topic, (receipt.id for receipt in receipts))
     reply: Any = await call(script, topic, identity, items=list(chain.from_iterable(receipts)), **consume_arguments)
     if not reply.is_ok:
