@@ -1,6 +1,10 @@
-"""Remove values by key, by tag or by prefix."""
+"""Remove values by key, by tag or by prefix.
 
-from typing import Annotated, Any, Literal
+A removal by key calls the script `cache.invalidate` once for each partition that has one of the keys. The script also
+notifies all nodes, which drop their copies of the values.
+"""
+
+from typing import Annotated, Literal
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
@@ -14,20 +18,18 @@ from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.prefix_removal import PrefixRemoval
 from simpul_server.cache.put import FillToken
-from simpul_server.cache.tag_sweeper import REMOVE_TAGGED
+from simpul_server.cache.tag_removal import remove_tagged
 from simpul_server.error_registry import FieldInvalid, FieldMissing, FillSuperseded, RequestIdReused, VersionMismatch
 from simpul_server.errors import SimpulError
-from simpul_server.keys import Partition, Place
-from simpul_server.limits import INTEGER_MAX, INVALIDATE_BATCH_MAX, NAME_BYTES_MAX, PREFIX_BYTES_MIN, REMOVED_MAX
-from simpul_server.store.connection.congestion import CallPriority
-from simpul_server.store.scripts.multi_call_requests import Changes, all_at_once
+from simpul_server.keys import Partition
+from simpul_server.limits import INTEGER_MAX, INVALIDATE_BATCH_MAX, NAME_BYTES_MAX, PREFIX_BYTES_MIN
+from simpul_server.store.scripts.multi_call_requests import all_at_once
 from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
 
 INVALIDATE = Script("cache.invalidate")
-BEGIN_TAG_REMOVAL = Script("cache.begin_tag_removal", priority=CallPriority.BULK)
 
-TAGGED_PER_CALL = 250
-"""Redis needs about 0.1 ms to free a value of 1 MiB, and does nothing else meanwhile."""
+_SELECTORS = ("key", "keys", "tag", "prefix")
 
 Prefix = Annotated[
     str,
@@ -91,53 +93,49 @@ async def invalidate(caches: CacheContext, request: InvalidateRequest) -> Invali
     The values of one partition are removed together, but each partition on its own. Raises OutcomeUnknown if only some
     partitions refused.
     """
-    named = [name for name in ("key", "keys", "tag", "prefix") if getattr(request, name) not in (None, UNSET)]
-    if not named:
-        raise ChoiceMissing("key", "keys", "tag", "prefix") if request.all is UNSET else FieldMissing(field="prefix")
-    if len(named) > 1:
-        raise FieldInvalid(field=named[1], reason=f"cannot be combined with {named[0]}")
-    for condition in ("if_version", "fill_token"):
-        if getattr(request, condition) is not UNSET and request.key is None:
-            raise FieldInvalid(field=condition, reason=f"can be used with key, not with {named[0]}")
+    _validate(request)
     if request.prefix is not UNSET:
-        removal = PrefixRemoval(caches, _checked_prefix(request.prefix, takes_all=request.all is True))
-        has_more = await removal.run()
-        return Invalidated(invalidated=removal.removed, more=True if has_more else UNSET)
-    if request.all is not UNSET:
-        raise FieldInvalid(field="all", reason=f"can be used with prefix, not with {named[0]}")
+        return await _invalidate_prefix(caches, request.prefix, allows_short=request.all is True)
     if request.tag is not UNSET:
-        return await _invalidate_tagged(caches, encode_name("tag", request.tag))
+        removal = await remove_tagged(caches, encode_name("tag", request.tag))
+        return Invalidated(invalidated=removal.removed, more=True if removal.has_more else UNSET)
     return await _invalidate_keys(caches, request)
 
 
 async def _invalidate_keys(caches: CacheContext, request: InvalidateRequest) -> Invalidated:
     by_partition: dict[Partition, list[bytes]] = {}
-    for field, name in _named_keys(request):
+    for field, name in _keys_by_field(request).items():
         key = encode_name(field, name)
         partition = caches.keys.partition_of(key)
         by_partition.setdefault(partition, []).append(partition.cache + key)
     identity = identity_of("cache.invalidate", request, request.request_id)
 
-    async def remove(partition: Partition, keys: list[bytes]) -> int:
+    async def remove(partition: Partition, entry_keys: list[bytes]) -> int:
         reply = await caches.scripts.call(
             INVALIDATE,
             partition,
             identity,
             if_version=request.if_version or b"",
             fill_token=request.fill_token or b"",
-            keys=keys,
+            keys=entry_keys,
         )
         if not reply.is_ok:
-            raise _refusal_of(reply, request)
-        for key in keys:
-            caches.near.drop_older(key, INTEGER_MAX)
+            raise _refusal(reply, request)
+        caches.removed(entry_keys)  # this node's own readers need not wait for the script's notification
         return int(reply.removed)
 
-    removed = await all_at_once(remove(partition, keys) for partition, keys in by_partition.items())
-    return Invalidated(invalidated=sum(removed))
+    counts = await all_at_once(remove(partition, entry_keys) for partition, entry_keys in by_partition.items())
+    return Invalidated(invalidated=sum(counts))
 
 
-def _refusal_of(reply: Any, request: InvalidateRequest) -> SimpulError:
+def _keys_by_field(request: InvalidateRequest) -> dict[str, str]:
+    """The request's cache keys, by the name that an error gives their field."""
+    if request.keys is not None:
+        return {f"keys[{position}]": key for position, key in enumerate(request.keys)}
+    return {"key": request.key or ""}
+
+
+def _refusal(reply: Reply, request: InvalidateRequest) -> SimpulError:
     if reply.code == "version_mismatch":
         return VersionMismatch(key=request.key, version=reply.version, if_version=request.if_version)
     if reply.code == "fill_superseded":
@@ -145,39 +143,29 @@ def _refusal_of(reply: Any, request: InvalidateRequest) -> SimpulError:
     return RequestIdReused(request_id=request.request_id)
 
 
-async def _invalidate_tagged(caches: CacheContext, tag: bytes) -> Invalidated:
-    """Remove the values with a tag. They may be in any partition, so each partition is asked for them."""
-
-    async def remove(place: Place) -> tuple[int, bool]:
-        tagged = await caches.scripts.call(BEGIN_TAG_REMOVAL, place, max=REMOVED_MAX)
-        removed = 0
-        with Changes() as changes:
-            for start in range(0, len(tagged.names), TAGGED_PER_CALL):
-                names = tagged.names[start : start + TAGGED_PER_CALL]
-                entries = [place.partition.cache + name for name in names]
-                removed += (await caches.scripts.call(REMOVE_TAGGED, place, keys=entries, items=names)).removed
-                changes.note()
-                for key in entries:
-                    caches.near.drop_older(key, INTEGER_MAX)
-        return removed, tagged.count > len(tagged.names)
-
-    replies = await all_at_once(remove(Place(partition, tag)) for partition in caches.keys.partitions)
-    is_more = any(more for _, more in replies)
-    return Invalidated(invalidated=sum(removed for removed, _ in replies), more=True if is_more else UNSET)
+def _validate(request: InvalidateRequest) -> None:
+    """Check that exactly one field selects the values, and that the other fields fit that one."""
+    selectors = [name for name in _SELECTORS if getattr(request, name) not in (None, UNSET)]
+    if not selectors:
+        raise ChoiceMissing(*_SELECTORS) if request.all is UNSET else FieldMissing(field="prefix")
+    selector = selectors[0]
+    if len(selectors) > 1:
+        raise FieldInvalid(field=selectors[1], reason=f"cannot be combined with {selector}")
+    for condition in ("if_version", "fill_token"):
+        if getattr(request, condition) is not UNSET and selector != "key":
+            raise FieldInvalid(field=condition, reason=f"can be used with key, not with {selector}")
+    if request.all is not UNSET and selector != "prefix":
+        raise FieldInvalid(field="all", reason=f"can be used with prefix, not with {selector}")
 
 
-def _checked_prefix(prefix: str, *, takes_all: bool) -> bytes:
+async def _invalidate_prefix(caches: CacheContext, prefix: str, *, allows_short: bool) -> Invalidated:
     encoded = encode_name("prefix", prefix) if prefix else b""
-    if len(encoded) < PREFIX_BYTES_MIN and not takes_all:
+    if len(encoded) < PREFIX_BYTES_MIN and not allows_short:
         reason = (
             f"has {len(encoded)} bytes: a prefix of less than {PREFIX_BYTES_MIN} may match nearly every key, "
             "and needs all: true"
         )
         raise FieldInvalid(field="prefix", reason=reason)
-    return encoded
-
-
-def _named_keys(request: InvalidateRequest) -> list[tuple[str, str]]:
-    if request.keys is not None:
-        return [(f"keys[{position}]", key) for position, key in enumerate(request.keys)]
-    return [("key", request.key or "")]
+    removal = PrefixRemoval(caches, encoded)
+    has_more = await removal.run()
+    return Invalidated(invalidated=removal.removed, more=True if has_more else UNSET)

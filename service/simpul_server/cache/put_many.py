@@ -109,10 +109,10 @@ async def put_many(caches: CacheContext, request: PutManyRequest) -> PutManyDone
     identity = identity_of("cache.mput", msgspec.structs.replace(request, evictable=UNSET), request.request_id)
 
     async def store(partition: Partition, items: list[_Item]) -> Reply:
-        def call(script: Script, **mode: int) -> Awaitable[Reply]:
+        def call(script: Script, *, sends_values: bool = True, **flags: int) -> Awaitable[Reply]:
             keys = [item.entry_key for item in items]
-            rows = ((b"" if "skip" in mode else item.value, item.ttl_ms, item.if_version) for item in items)
-            return caches.scripts.call(script, partition, identity, keys=keys, items=[*chain(*rows)], **mode)
+            rows = ((item.value if sends_values else b"", item.ttl_ms, item.if_version) for item in items)
+            return caches.scripts.call(script, partition, identity, keys=keys, items=[*chain(*rows)], **flags)
 
         if is_evictable:
             size_bytes = sum(stored_size(item.entry_key, item.value) for item in items)

@@ -206,7 +206,7 @@ async def test_a_value_is_removed_only_on_the_condition_that_was_given(direct_no
 
 
 async def test_values_of_a_tag_are_removed_everywhere(direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("simpul_server.cache.invalidate.REMOVED_MAX", 2)
+    monkeypatch.setattr("simpul_server.cache.tag_removal.REMOVED_MAX", 2)
     for number in range(3):
         await put(direct_node, f"{{p}}{number}", tags=["t"])
     await put(direct_node, "elsewhere", tags=["t"])
