@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from simpul_server.lock.holds.hold import _hold, client_ms
+from simpul_server.lock.holds.hold import _parse_hold, client_ms
 from tests.harness.forking import forks_with_threads
 from tests.mutation.python_injection import PythonInjector, inject
 from tests.mutation.python_operators import mutants_of
@@ -28,13 +28,13 @@ def test_a_line_is_recorded_for_each_test_that_runs_it() -> None:
 @pytest.mark.slow
 @forks_with_threads
 def test_injection_works_while_a_node_freezes_objects() -> None:
-    name = "service/simpul_server/lock/holds/hold.py:_hold:never:1"
+    name = "service/simpul_server/lock/holds/hold.py:_parse_hold:never:1"
     (mutant,) = (one for one in mutants_of("service/simpul_server/lock/holds/hold.py") if one.name == name)
 
     def is_changed() -> bool:
-        before = _hold.__code__
+        before = _parse_hold.__code__
         gc.callbacks.append(lambda *_: gc.freeze())  # as simpul_server.runtime.garbage_collection does
         inject(mutant)
-        return _hold.__code__ != before
+        return _parse_hold.__code__ != before
 
     assert in_fork(is_changed)

@@ -18,14 +18,10 @@ from simpul_server.error_registry import LockNotHeld, TokenStale
 from simpul_server.errors import SimpulError
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.fields import Resources, Token, Tokens, check_tokens
-from simpul_server.lock.holds.endings import release_holds
+from simpul_server.lock.holds.endings import NOT_REENTRANT, release_holds
 from simpul_server.lock.lock_keys import grouped, lock_keys
 from simpul_server.store.lua_build.lua_header import OK
 from simpul_server.store.scripts.multi_call_requests import all_at_once
-
-NOT_HELD: Literal["lock_not_held"] = "lock_not_held"
-ReleaseOutcome = Literal["released", "lock_not_held", "token_stale"]
-"""Outcome of releasing one hold."""
 
 
 class ReleaseRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -49,6 +45,51 @@ class Released(msgspec.Struct):
     """Number of times the owner still holds the lock. Only for a re-entrant hold."""
 
 
+@operation(
+    RELEASED,
+    name="releaseLock",
+    memory=ENDING,
+    needs=(Need("lock:use", "resource"),),
+    upkeep_lane="locks",
+    errors=(LockNotHeld, TokenStale),
+    refusal={"released": False},
+    examples=(Example({"resource": "r1", "owner": "alice"}, Released()),),
+)
+async def release(locks: LockContext, request: ReleaseRequest) -> Released:
+    """Release a lock. With `token`, end only the hold with this token.
+
+    A re-entrant hold ends when it was released as often as it was taken, or at once with `all`. Raises LockNotHeld,
+    TokenStale, RequestIdReused.
+    """
+    group = (lock_keys(locks.keys, request.resource),)
+    identity = identity_of("lock.release", request, request.request_id)
+    owner = encode_name("owner", request.owner)
+    locks.waiting.expect_release(group[0])  # wakes the next waiter early if it is on this node, to save a round trip
+    (ending,) = await release_holds(locks, group, owner, (request.token,), identity, completely=request.all is True)
+    if ending.outcome != OK:
+        raise _refusal(locks, ending.outcome, request.owner, request.resource, request.token)
+    return Released() if ending.holds == NOT_REENTRANT else Released(holds=ending.holds)
+
+
+def _refusal(
+    context: LockContext, code: str, owner: str, resource: str, token: int | None, **fields: Any
+) -> SimpulError:
+    """The error for a hold that was not released. It has the operator's reason if the hold was force-released."""
+    if code == "lock_not_held":
+        not_held = LockNotHeld(owner=owner, resource=resource, **fields)
+        return context.with_reason(not_held, resource, owner, token)
+    return TokenStale(owner=owner, resource=resource, token=token, **fields)
+
+
+ReleaseOutcome = Literal["released", "lock_not_held", "token_stale"]
+"""Outcome of releasing one hold."""
+_OUTCOME_BY_CODE: Mapping[str, ReleaseOutcome] = {
+    OK: "released",
+    "lock_not_held": "lock_not_held",
+    "token_stale": "token_stale",
+}
+
+
 class ReleaseAllRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Which holds to release."""
 
@@ -69,31 +110,6 @@ class ReleasedAll(msgspec.Struct):
     """Always true. A refusal has `false`."""
 
 
-@operation(
-    RELEASED,
-    name="releaseLock",
-    memory=ENDING,
-    needs=(Need("lock:use", "resource"),),
-    upkeep_lane="locks",
-    errors=(LockNotHeld, TokenStale),
-    refusal={"released": False},
-    examples=(Example({"resource": "r1", "owner": "alice"}, Released()),),
-)
-async def release(locks: LockContext, request: ReleaseRequest) -> Released:
-    """Release a lock. With `token`, end only the hold with this token.
-
-    A re-entrant hold ends when it was released as often as it was taken, or at once with `all`. Raises LockNotHeld,
-    TokenStale, RequestIdReused.
-    """
-    group = (lock_keys(locks.keys, request.resource),)
-    identity, owner = identity_of("lock.release", request, request.request_id), encode_name("owner", request.owner)
-    locks.waiting.expect_release(group[0])
-    (ending,) = await release_holds(locks, group, owner, (request.token,), identity, whole=request.all is True)
-    if ending.outcome != OK:
-        raise _refusal(locks, ending.outcome, request.owner, request.resource, request.token)
-    return Released(holds=ending.holds) if ending.holds >= 0 else Released()
-
-
 @variant_of(
     "/lock/release",
     field="resources",
@@ -112,31 +128,22 @@ async def release_all(locks: LockContext, request: ReleaseAllRequest) -> Release
     groups, tokens = grouped(locks.keys, request.resources), request.tokens or {}
     if request.tokens is not None:
         check_tokens(request.resources, request.tokens)
-    identity, owner = identity_of("lock.release", request, request.request_id), encode_name("owner", request.owner)
-    endings = await all_at_once(
-        release_holds(locks, group, owner, [tokens.get(lock.resource) for lock in group], identity, whole=True)
+    identity = identity_of("lock.release", request, request.request_id)
+    owner = encode_name("owner", request.owner)
+    endings_by_group = await all_at_once(
+        release_holds(locks, group, owner, [tokens.get(lock.resource) for lock in group], identity, completely=True)
         for group in groups
     )
     codes = {
         lock.resource: ending.outcome
-        for group, ended in zip(groups, endings, strict=True)
-        for lock, ending in zip(group, ended, strict=True)
+        for group, endings in zip(groups, endings_by_group, strict=True)
+        for lock, ending in zip(group, endings, strict=True)
     }
-    outcomes: dict[str, ReleaseOutcome] = {resource: _OUTCOMES[codes[resource]] for resource in request.resources}
+    outcomes: dict[str, ReleaseOutcome] = {
+        resource: _OUTCOME_BY_CODE[codes[resource]] for resource in request.resources
+    }
     for resource in request.resources:
         if codes[resource] != OK:
             token = tokens.get(resource)
             raise _refusal(locks, codes[resource], request.owner, resource, token, outcomes=outcomes)
     return ReleasedAll(outcomes)
-
-
-_OUTCOMES: Mapping[str, ReleaseOutcome] = {OK: "released", NOT_HELD: NOT_HELD, "token_stale": "token_stale"}
-
-
-def _refusal(
-    context: LockContext, code: str, owner: str, resource: str, token: int | None, **about: Any
-) -> SimpulError:
-    if code == NOT_HELD:
-        not_held = LockNotHeld(owner=owner, resource=resource, **about)
-        return context.with_reason(not_held, resource, owner, token)
-    return TokenStale(owner=owner, resource=resource, token=token, **about)

@@ -152,7 +152,7 @@ class _Upgrade:
         """Call the script that upgrades the hold. Raises what `ModeChange.call` raises."""
         return await self._change.call(
             UPGRADE,
-            has_new_token=True,
+            issues_token=True,
             ttl_ms=self._request.ttl_ms or b"",
             waiter=self._waiter,
             session=self._context.waiting.session,

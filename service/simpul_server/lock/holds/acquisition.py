@@ -1,7 +1,11 @@
 """The state machine of an acquire request, from its first attempt to its response.
 
-The requested locks of one partition form a group, and one script call grants all of them or none. A single lock is a
-group of one. The request takes its groups one after the other (see `grouped`), in these states:
+A request for one free lock tries once, and is done: `trying` -> `held`. If the lock is held, the request waits in the
+lock's wait queue in Redis: `trying` -> `waiting` -> `held`. After a timeout it tries a last time, and is then
+`refused`.
+
+The other states are for a request with several locks. Those of one partition form a *group*, and one script call grants
+all of them or none. A single lock is a group of one. The request takes its groups one after the other:
 
 * `trying`: it asks for the next group without waiting.
 * `waiting`: it waits in the wait queues of that group.
@@ -20,14 +24,17 @@ from simpul_server.errors import SimpulError
 from simpul_server.lock.holds.acquire_calls import AcquireCalls
 from simpul_server.lock.holds.hold import Hold, LeaseResult, client_ms
 from simpul_server.lock.holds.refusals import refusal
+from simpul_server.lock.lock_keys import LockKeys
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.scripts.script_reply import Reply
 
 State = Literal["trying", "waiting", "checking", "restarting", "held", "refused"]
-Event = Literal["got_part", "got_rest", "got_all", "busy", "timed_out", "denied", "valid", "lost", "rolled_back"]
-"""A grant is `got_part` if more groups follow, `got_rest` for the last of several, and `got_all` for the only group."""
+Event = Literal[
+    "granted", "granted_part", "granted_last", "busy", "timed_out", "denied", "valid", "lost", "rolled_back"
+]
+"""`granted` is for a request's only group. With several, the last is `granted_last` and the others `granted_part`."""
 
-_GRANTS: dict[Event, State] = {"got_part": "trying", "got_rest": "checking", "got_all": "held"}
+_GRANTS: dict[Event, State] = {"granted": "held", "granted_part": "trying", "granted_last": "checking"}
 TRANSITIONS: dict[State, dict[Event, State]] = {
     "trying": {**_GRANTS, "busy": "waiting", "denied": "refused"},
     "waiting": {**_GRANTS, "timed_out": "trying", "lost": "restarting", "denied": "refused"},
@@ -36,71 +43,57 @@ TRANSITIONS: dict[State, dict[Event, State]] = {
 }
 """The state that follows each event. A request ends `held` or `refused`, or with an error in any state."""
 
-_WAITED_FOR = ("lock_held", "lock_quarantine")
+_TEMPORARY_REFUSALS = ("lock_held", "lock_quarantine")
+"""The refusals after which a request may wait. A quarantine is a pause of all grants after a data loss."""
 _LOSSES_MAX = 3
 """How many times in a row the final check may find an ended lease before the request fails with LockLost. A wait resets
 the count.
 """
 
 
-def _has_known_outcome(error: BaseException) -> TypeGuard[SimpulError]:
-    """Whether it is certain what the failed call did in Redis. After a cancellation, for example, it is not."""
-    return isinstance(error, SimpulError) and error.retry != "same-id"
-
-
 class Acquisition:
     """Runs one acquire request. Each state has one action, which returns the event that selects the next state."""
 
-    _refused: Reply
-    """The latest refusal."""
+    _last_refusal: Reply
     _deadline: float
     """When the wait ends, by the event loop's clock."""
     _waiting_since: float | None = None
+    """When the first wait began, by `steady_s`."""
     _losses = 0
 
     def __init__(self, calls: AcquireCalls, caller: Caller) -> None:
         self._calls = calls
         self._caller = caller
 
-    @property
-    def _has_waited(self) -> bool:
-        return self._waiting_since is not None
-
-    @property
-    def waited_ms(self) -> int:
-        """Milliseconds from the start of the wait to the start of the first lease."""
-        if self._waiting_since is None:
-            return 0
-        return max(0, client_ms(min(result.sent_at for result in self._calls.taken) - self._waiting_since))
-
     async def run(self) -> list[Hold]:
         """Take all locks and return the holds. On any failure, everything is rolled back.
 
         Raises the refusal if a lock is not granted, and LockLost if leases end while the last locks are taken.
         """
-        calls = self._calls
+        calls, caller = self._calls, self._caller
         try:
-            state: State = "waiting"
-            if not (calls.may_join_at_once() and self._caller.may_park()):
+            state: State
+            if calls.may_skip_first_try() and caller.may_park():  # `may_park` checks the quota of waiting requests
+                state = "waiting"
+            else:
                 state = await self._advance("trying", pause_at="waiting")
             if state == "waiting":
-                state = await self._caller.wait(self._advance_from_waiting())
+                state = await caller.wait(self._advance_from_waiting())
         except BaseException as error:
             if not _has_known_outcome(error):
                 calls.roll_back_later()
                 raise
             if not self._has_waited:
-                # The call was refused, and the request has joined no wait queue, so this group needs no withdrawal.
+                # The call was refused, and the request has joined no wait queue, so this group needs no rollback.
                 calls.is_next_group_pending = False
             await calls.roll_back(error)
             raise
         if state == "refused":
-            lock_number = getattr(self._refused, "number", 1)  # counted from 1; not every refusal names a lock
-            lock = calls.next_group[lock_number - 1]
+            lock = self._refused_lock()
             await calls.roll_back()
-            raise refusal(lock.resource, self._refused, calls.request.request_id, calls.positions.get(lock.lock))
-        self._caller.on_response_lost(calls.roll_back_later)
-        return [hold for result in calls.taken for hold in result.holds]
+            raise refusal(lock.resource, self._last_refusal, calls.request.request_id, calls.positions.get(lock.lock))
+        caller.on_response_lost(calls.roll_back_later)
+        return [hold for result in calls.grants for hold in result.holds]
 
     async def _advance(self, state: State, pause_at: State | None = None) -> State:
         """Run the state machine until it reaches a final state or `pause_at`, and return that state."""
@@ -121,14 +114,14 @@ class Acquisition:
         """Run the request from its first wait to its end. This part is cancelled if the client disconnects."""
         self._waiting_since = steady_s()
         self._deadline = asyncio.get_running_loop().time() + self._calls.request.timeout
-        self._calls.identify()
+        self._calls.assign_ids()
         return await self._advance("waiting")
 
     def _event_after_try(self, result: LeaseResult) -> Event:
         if result.holds:
-            return self._take(result)
-        self._refused = result.reply
-        return "busy" if result.reply.code in _WAITED_FOR and self._may_wait() else "denied"
+            return self._record_grant(result)
+        self._last_refusal = result.reply
+        return "busy" if result.reply.code in _TEMPORARY_REFUSALS and self._may_wait() else "denied"
 
     def _may_wait(self) -> bool:
         if not self._has_waited:
@@ -150,29 +143,53 @@ class Acquisition:
             await calls.leave_queues()
             return "timed_out"
         if result.holds:
-            return self._take(result)
-        self._refused = result.reply
+            return self._record_grant(result)
+        self._last_refusal = result.reply
         return "denied"
 
     async def _check(self) -> Event:
         """Make sure that the groups which were taken first are still held."""
-        if not self._calls.may_have_lost_some(has_waited=self._has_waited) or await self._calls.renew():
+        if not self._calls.may_have_lost_leases(has_waited=self._has_waited) or await self._calls.renew():
             return "valid"
         self._losses += 1
         return "lost"
 
     async def _restart(self) -> Event:
         """Roll back all grants, because a lease has ended."""
-        first = self._calls.taken[0].holds[0]
+        first = self._calls.grants[0].holds[0]
         await self._calls.roll_back()
         if self._losses == _LOSSES_MAX:
             raise LockLost(owner=self._calls.request.owner, resource=first.keys.resource, token=first.token)
         return "rolled_back"
 
-    def _take(self, result: LeaseResult) -> Event:
+    def _record_grant(self, result: LeaseResult) -> Event:
         calls = self._calls
-        calls.taken.append(result)
+        calls.grants.append(result)
         calls.is_next_group_pending = False
         if len(calls.groups) == 1:
-            return "got_all"
-        return "got_rest" if len(calls.taken) == len(calls.groups) else "got_part"
+            return "granted"
+        return "granted_last" if len(calls.grants) == len(calls.groups) else "granted_part"
+
+    def _refused_lock(self) -> LockKeys:
+        """The lock that the last refusal names, or else the first of its group."""
+        number = getattr(self._last_refusal, "number", 1)  # counted from 1
+        return self._calls.next_group[number - 1]
+
+    @property
+    def _has_waited(self) -> bool:
+        return self._waiting_since is not None
+
+    @property
+    def waited_ms(self) -> int:
+        """Milliseconds from the start of the wait to the start of the first lease, or 0 without a wait."""
+        if self._waiting_since is None:
+            return 0
+        return max(0, client_ms(min(result.sent_at for result in self._calls.grants) - self._waiting_since))
+
+
+def _has_known_outcome(error: BaseException) -> TypeGuard[SimpulError]:
+    """Whether it is certain what the failed call did in Redis. After a cancellation, for example, it is not."""
+    if not isinstance(error, SimpulError):
+        return False
+    may_have_run = error.retry == "same-id"  # clients may retry such a request only with the same request id
+    return not may_have_run

@@ -1,7 +1,7 @@
 """Requests that wait on this node for locks. `parked_requests` tracks and wakes them, and `queued_request` runs one.
 
 docs/internals.md#waiting explains the design. A request normally joins a wait queue after `lock.acquire` has refused
-it. `AcquireCalls.may_join_at_once` says when it skips that call.
+it. `AcquireCalls.may_skip_first_try` says when it skips that call.
 
 `parked_requests` handles expired leases, lost wake-ups and lost queues. The other events are:
 

@@ -91,7 +91,7 @@ UNPACKED_WHOLE = {
 CALLS = {
     *("call", "_call", "call_and_record_leases", "call_on_delivery", "call_on_tagged", "ask", "_ask"),
 }
-OF_THE_CALL = {"keys", "items", "read", "undo", "before_check", "rounds", "has_new_token", "may_prove"}
+OF_THE_CALL = {"keys", "items", "read", "undo", "before_check", "rounds", "issues_token", "may_pass_quarantine"}
 """What a call takes beside the arguments of the script."""
 
 
