@@ -199,6 +199,33 @@ def prefetched_jobs_are_requeued_behind_a_long_one_and_not_charged_an_attempt(st
     assert [delivery["attempt"] for delivery in rest] == [1] * (221 - len(worker.events["began"]))
 
 
+def jobs_keep_their_order_if_a_long_one_ends_during_the_requeue_of_those_behind_it(stage: Stage) -> None:
+    is_sent, may_arrive = threading.Event(), threading.Event()
+
+    def delay_requeue_behind_long_job(data: bytes) -> bytes:
+        if data.startswith(b"POST /queue/undeliver") and ["j", 1] in worker.events["began"]:
+            is_sent.set()
+            may_arrive.wait(DEADLINE_S)
+        return data
+
+    before, after = [f"before {number}" for number in range(100)], [f"after {number}" for number in range(300)]
+    quick = {"task": "act", "args": ["return"]}
+    stage.other.ok("/queue/publish", topic=stage.name, messages=[{"id": job, "data": quick} for job in before])
+    stage.publish("j", "wait")
+    stage.other.ok("/queue/publish", topic=stage.name, messages=[{"id": job, "data": quick} for job in after])
+    worker = stage.start()
+    stage.ways.rewrite = delay_requeue_behind_long_job
+    worker.send("work", stage.name, LONG_MS, 1)
+    wait_until(lambda: ["j", 1] in worker.events["began"], "the long job")
+    # On a busy machine, the worker may have prefetched nothing.
+    wait_until(lambda: is_sent.is_set() or stage.topic()["inflight"] == 1, "the requeue")
+    worker.send("open", "j")
+    assert stage.end_of("j") == ("done", 1)
+    may_arrive.set()
+    wait_until(lambda: len(worker.events["began"]) == 401, "all jobs")
+    assert [job for job, _attempt in worker.events["began"]] == [*before, "j", *after]
+
+
 def a_last_attempt_that_waits_for_a_long_job_does_not_lapse(stage: Stage) -> None:
     stage.other.ok("/queue/settings", topic=stage.name, max_deliveries=2)
     stage.publish("last", "return")
@@ -316,6 +343,7 @@ SCENARIOS = (
     a_stopped_worker_finishes_its_job_and_begins_no_other,
     a_job_that_fails_is_tried_again_after_a_pause_and_a_rejected_one_is_not,
     prefetched_jobs_are_requeued_behind_a_long_one_and_not_charged_an_attempt,
+    jobs_keep_their_order_if_a_long_one_ends_during_the_requeue_of_those_behind_it,
     a_last_attempt_that_waits_for_a_long_job_does_not_lapse,
     an_unknown_task_is_retried_within_max_deliveries,
     a_value_is_computed_if_it_is_too_large_or_no_node_responds,

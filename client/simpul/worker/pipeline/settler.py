@@ -31,6 +31,7 @@ class Settler:
         self._topic = deliveries.worker.topic
         self._acks: deque[Delivery] = deque()
         self._may_ack_alone = asyncio.Semaphore(_SINGLE_ACKS_AT_ONCE)
+        self.requeues_in_flight = 0
 
     def settle(self, delivery: Delivery, outcome: Outcome) -> None:
         """Schedules the ack or the nack of a delivery whose function has run."""
@@ -66,6 +67,7 @@ class Settler:
         """Requeues messages without counting this delivery, because nobody has tried to handle them."""
         self._deliveries.move(deliveries, "settling")
         for start in range(0, len(deliveries), CONSUME_BATCH_MAX):
+            self.requeues_in_flight += 1
             self._deliveries.spawn(self._requeue(deliveries[start : start + CONSUME_BATCH_MAX]))
 
     async def _requeue(self, batch: list[Delivery]) -> None:
@@ -75,6 +77,7 @@ class Settler:
         except SimpulError as error:
             self.warn_of_redelivery(len(batch), error)
         finally:
+            self.requeues_in_flight -= 1
             self._deliveries.end(batch)
 
     def warn_of_redelivery(self, count: int, reason: object) -> None:
