@@ -32,6 +32,7 @@ local Grant = require("lock.lib.grant")
 local Hold = require("lock.lib.hold")
 local MultiLock = require("lock.lib.multi_lock")
 local ReleaseHold = require("lock.lib.release_hold")
+local ReleaseReply = require("lock.lib.release_reply")
 local ReplyRecipients = require("lock.lib.reply_recipients")
 local Turns = require("lock.lib.turns")
 local WaitQueue = require("lock.lib.wait_queue")
@@ -80,7 +81,7 @@ for number, lock in ipairs(locks) do
   WaitQueue.forget_notice(lock, waiter)
   -- With a request id, the stored outcome decides what to release. Without one, the node supplies the tokens.
   local token = granted and Grant.token_in(granted, number) or ARGV.fingerprint == "" and tokens[number]
-  local code, holds, long_token = LOCK_NOT_HELD, ReleaseHold.not_reentrant, ""
+  local code, holds, long_token = LOCK_NOT_HELD, ReleaseReply.not_reentrant, ""
   if stays then
     code = LOCK_HELD
   elseif token then

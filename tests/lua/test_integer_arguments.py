@@ -40,9 +40,8 @@ BOUNDS = {
     "cache/weigh_evictable.lua": {"first": RANK, "math.min(first + samples_at_once, to) - 1": RANK},
     "fence/restore_hold.lua": {"left_ms": TEXT},
     "lib/idempotency.lua": {"keep_ms": TEXT},
-    "lock/acquire.lua": {"expires_in_ms": LEASE_MS, "other_count": limits.LOCK_RESOURCES_MAX},
     "lock/lib/change_hold.lua": {"last": TEXT, "own.expires_in_ms": LEASE_MS},
-    "lock/lib/plain_grant.lua": {"expires_in_ms": LEASE_MS},
+    "lock/lib/plain_grant.lua": {"expires_in_ms": LEASE_MS, "other_count": limits.LOCK_RESOURCES_MAX},
     "lock/lib/plain_turns.lua": {"expires_in_ms": LEASE_MS},
     "lock/lib/turns.lua": {"rank": limits.LOCK_WAITERS_MAX},
     "lock/lib/wait_queue.lua": {

@@ -3,12 +3,10 @@ local Limits = require("limits")
 local ChangeHold = require("lock.lib.change_hold")
 local Events = require("lock.lib.events")
 local Hold = require("lock.lib.hold")
+local ReleaseReply = require("lock.lib.release_reply")
 local Turns = require("lock.lib.turns")
 
 local ReleaseHold = {}
-
--- Sent in a reply instead of the remaining count if the hold is not re-entrant.
-ReleaseHold.not_reentrant = -1
 
 -- Ends an owner's hold, and notifies the next waiting request. A re-entrant hold with a count above 1 is only decremented, unless
 -- `is_whole` is set. `token` must identify the hold (see Hold.has_token), or be nil or false for any hold of this owner.
@@ -21,10 +19,10 @@ ReleaseHold.not_reentrant = -1
 function ReleaseHold.release(lock, owner, token, is_whole, fence, wake_channel, events, fingerprint)
   local own = Hold.find(lock, owner)
   if not own then
-    return LOCK_NOT_HELD, ReleaseHold.not_reentrant, ""
+    return LOCK_NOT_HELD, ReleaseReply.not_reentrant, ""
   end
   if token and not Hold.has_token(own, token) then
-    return TOKEN_STALE, ReleaseHold.not_reentrant, ""
+    return TOKEN_STALE, ReleaseReply.not_reentrant, ""
   end
   local holds = not is_whole and ChangeHold.release_once(lock, owner, own, fingerprint)
   if holds then
@@ -36,7 +34,7 @@ function ReleaseHold.release(lock, owner, token, is_whole, fence, wake_channel, 
   Turns.pass_on(lock, own.mode, fence, wake_channel)
   local must_notify = own.ttl_ms - Limits.lease_ms_short > 0 or token and token ~= own.token
   local is_reentrant = own.details and own.details.holds > 0
-  return OK, is_reentrant and 0 or ReleaseHold.not_reentrant, must_notify and own.token or "", own
+  return OK, is_reentrant and 0 or ReleaseReply.not_reentrant, must_notify and own.token or "", own
 end
 
 return ReleaseHold
