@@ -24,6 +24,7 @@ import {
   output,
   range,
   recordingLog,
+  scripted,
   shorten,
   until,
   withRealTimeouts,
@@ -238,6 +239,58 @@ test("an idle connection is closed", async (t) => {
   const { address, requests } = await mockNode(t, () => [200, {}]);
   await client(t, { urls: address }).sp.cache.get("a");
   await until(() => requests[0].socket.destroyed);
+});
+
+/** Returns a function that moves the client's clock past the limit for idle connections, without running a timer. */
+function movableClock(t) {
+  const clock = internals("common/clock");
+  const { now } = clock;
+  let skippedMs = 0;
+  t.mock.method(clock, "now", () => now() + skippedMs);
+  return () => (skippedMs += internals("transport/pool").IDLE_MS_MAX);
+}
+
+for (const [name, isPatched, status] of [
+  ["a response", false, 200],
+  ["a refusal", false, 409],
+  ["a response through node:http", true, 200],
+]) {
+  test(`a connection is not reused if the process was frozen before it read ${name}`, async (t) => {
+    if (isPatched) t.mock.method(http, "request");
+    const responses = scripted([status, { code: "version_mismatch", retry: "no" }], [200, {}]);
+    const { address, requests } = await mockNode(t, responses);
+    const { sp } = client(t, { urls: address });
+    const freeze = movableClock(t);
+    const { prototype } = internals("transport/attempt").Attempt;
+    const { onResponse } = prototype;
+    t.mock.method(internals("transport/nodes").Nodes.prototype, "isRefreshDue", () => false);
+    t.mock.method(prototype, "onResponse", function (response) {
+      freeze();
+      onResponse.call(this, response);
+    });
+    const [first] = await Promise.allSettled([sp.cache.put("a", 1)]);
+    assert.equal(first.status, status === 200 ? "fulfilled" : "rejected");
+    await sp.cache.put("a", 2);
+    assert.notEqual(requests[1].socket, requests[0].socket);
+  });
+}
+
+test("a connection is reused after a long wait of a process that kept running", async (t) => {
+  const skipTime = movableClock(t);
+  t.mock.method(internals("transport/nodes").Nodes.prototype, "isRefreshDue", () => false);
+  const ticks = t.mock.method(internals("transport/attempt").Attempt.prototype, "tick").mock;
+  const { address, requests } = await mockNode(t, async ({ body }) => {
+    if (body.key === "slow") {
+      skipTime();
+      ticks.resetCalls();
+      await until(() => ticks.callCount() > 0);
+    }
+    return [200, {}];
+  });
+  const { sp } = client(t, { urls: address });
+  await sp.cache.get("slow");
+  await sp.cache.get("next");
+  assert.equal(requests[1].socket, requests[0].socket);
 });
 
 test("a proxy may have a path, and send interim, split and chunked responses", async (t) => {
