@@ -74,7 +74,7 @@ for (const [maxConnections, expected] of [
     const { address, requests } = await mockNode(t, () => responses.opened);
     const { sp } = client(t, { urls: address, maxConnections });
     const calls = Promise.all(range(256).map(() => sp.call("/lock/release", { resource: "a", owner: "me" })));
-    const sent = () => [...sp.context.transport.pending].filter(({ attempt }) => attempt).length;
+    const sent = () => sp.context.transport.pending.list().filter(({ attempt }) => attempt).length;
     await until(() => requests.length > 0 && requests.length === sent());
     assert.equal(requests.length, expected);
     responses.open([200, {}]);

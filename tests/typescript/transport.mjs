@@ -161,7 +161,9 @@ test("time in the queue does not count while responses arrive", async (t) => {
   const deadlines = [];
   const { acquire } = Limiter.prototype;
   t.mock.method(Limiter.prototype, "acquire", function (deadline, signal) {
-    return acquire.call(this, deadline, signal).finally(() => deadlines.push(deadline() - internals("common/clock").now()));
+    return acquire
+      .call(this, deadline, signal)
+      .finally(() => deadlines.push(deadline() - internals("common/clock").now()));
   });
   const { cache } = client(t, { urls: address, maxConnections: 1 }).sp;
   await Promise.all(range(10).map((key) => cache.put(`${key}`, 1)));

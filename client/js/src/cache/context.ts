@@ -1,5 +1,6 @@
 /** The components behind the cache of one client. */
 
+import { CallsInFlight } from "../common/in-flight";
 import type { Transport } from "../transport/transport";
 import { CombinedCalls } from "./combined-calls";
 import { RATE_LIMITS, type RateLimitFields } from "./combined-rate-limits";
@@ -16,7 +17,7 @@ export class CacheContext {
   readonly writer: CacheWriter;
   readonly filler: Filler;
   readonly rateLimits: CombinedCalls<RateLimitFields, Verdict<number>>;
-  private readonly tracked = new Set<Promise<unknown>>();
+  private readonly tracked: CallsInFlight;
 
   constructor(
     readonly transport: Transport,
@@ -27,16 +28,16 @@ export class CacheContext {
     this.writer = new CacheWriter(transport, local, this.sharedReads);
     this.filler = new Filler(transport, this.reader, this.writer);
     this.rateLimits = new CombinedCalls(transport, RATE_LIMITS);
+    this.tracked = new CallsInFlight(transport.timeoutMs);
   }
 
   /** Makes `drain` wait for a call that sends several requests. */
   track<Result>(call: Promise<Result>): Promise<Result> {
-    this.tracked.add(call);
-    return call.finally(() => this.tracked.delete(call));
+    return this.tracked.track(call);
   }
 
   /** Resolves when the pending calls have passed their last request to the transport. */
   async drain(): Promise<void> {
-    await Promise.allSettled([this.sharedReads.drain(), ...this.tracked]);
+    await Promise.allSettled([this.sharedReads.drain(), this.tracked.drain()]);
   }
 }

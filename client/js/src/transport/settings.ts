@@ -5,6 +5,7 @@ import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 
 import { errorSummary } from "../common/error-text";
+import { runtime } from "../common/runtime";
 
 const PORT = 8001;
 const REDIS_SCHEME = /^((redis|valkey)[\w+-]*|sentinel|unix):\/\//i;
@@ -99,6 +100,7 @@ export function findKey(given: string | undefined): string | undefined {
 
 /** The given certificates or file, else the file in SSL_CERT_FILE. Undefined means the authorities that Node trusts. */
 export function findCertificateAuthority(given: string | Buffer | undefined): string | undefined {
+  if (!runtime.opensSockets) return undefined;
   const value = given?.toString() || process.env.SSL_CERT_FILE;
   if (!value || value.includes("-----BEGIN")) return value || undefined;
   const setting = given ? "ca" : "SSL_CERT_FILE";
