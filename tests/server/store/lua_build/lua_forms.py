@@ -189,6 +189,39 @@ FORMS = {
         "return { More.first(), More.second() }",
         "local n = 1\nfunction More.first() return n end\nlocal n = 2\nfunction More.second() return n end",
     ),
+    "difference with as many numbers as names": Form("return { More.a, More.b or 0 }", "More.a, More.b = 10 - 3"),
+    "difference after another value": Form(
+        "return More.get()", "local a, b, c = 1, 0x10 -.5e1\nfunction More.get() return { a, b, c or 0 } end"
+    ),
+    "difference of a text and a number": Form("return { More.a, More.b or 0 }", "More.a, More.b = '10' - 3;"),
+    "local that wraps its global": Form(
+        "return More.show(1)",
+        "local tostring = function(value) return '<' .. tostring(value) .. '>' end\n"
+        "function More.show(value) return tostring(value) end",
+    ),
+    "local that wraps its global through an earlier function": Form(
+        "return More.parse('f')",
+        "local function hexadecimal(text) return tonumber(text, 16) end\n"
+        "local function tonumber(text) return hexadecimal(text) + 1 end\n"
+        "function More.parse(text) return tonumber(text) end",
+    ),
+    "local that reads a library of its name": Form(
+        "return More.larger(1, 2)",
+        "local math = function(name) return math[name] end\nfunction More.larger(a, b) return math('max')(a, b) end",
+    ),
+    "function below a use of its global": Form(
+        "return { More.before(), More.after() }",
+        "function More.before() return type(1) end\nlocal function type() return 'mine' end\n"
+        "function More.after() return type(1) end",
+    ),
+    "constant below a use of its global": Form(
+        "return { More.before(), More.after() }",
+        "function More.before() return math.max(1, 2) end\nlocal count, math = 1, 'mine'\n"
+        "function More.after() return math .. count end",
+    ),
+    "constant below a use of the version of Lua": Form(
+        "return More.version()", "function More.version() return _VERSION end\nlocal _VERSION = 'mine'"
+    ),
 }  # fmt: skip
 
 _TOKEN = re.compile(

@@ -8,6 +8,7 @@ import redis
 
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.lua_header import BundleError
+from simpul_server.store.lua_build.lua_text import GLOBALS
 from simpul_server.store.lua_build.source_map import LINE_IN_ERROR, source_line
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
 from tests.server.store.lua_build.lua_forms import ENCODINGS, FORMS, LAYOUTS, Form
@@ -189,6 +190,29 @@ def test_function_that_one_script_replaces_is_unchanged_in_others(root: Path) ->
     before = bundle.build(root).scripts["noun.other"]
     built_form(root, Form("More.twice = nil\nreturn 1"))
     assert bundle.build(root).scripts["noun.other"] == before
+
+
+@pytest.mark.parametrize(
+    "module",
+    [
+        "local function next(n) return n < 3 and next(n + 1) or n end\nfunction More.get() return next(1) end",
+        "local load = function() return 3 end\nfunction More.get() return load() end",
+        "function More.get() return below() end\nlocal function below() return 3 end",
+        "local low, high = - 1, 4;\nfunction More.get() return low + high end",
+    ],
+    ids=["recursion", "global that is never used", "local below its use", "list of constants"],
+)
+def test_module_with_unambiguous_names_and_constants_is_no_table(root: Path, lua: redis.Redis, module: str) -> None:
+    source = built_form(root, Form("return More.get()", module))
+    assert "local More" not in source
+    assert lua.eval(source, *ARGUMENTS) == 3
+
+
+def test_build_knows_the_globals_of_each_server(any_server: RedisServer) -> None:
+    listing = "local names = {} for name in pairs(_G) do names[#names + 1] = name end return names"
+    names = {name.decode() for name in any_server.kept_client().eval(listing, 0)}
+    internal_prefixes = ("__", "f_")  # Redis 6.2 keeps each script in a global f_<hash>
+    assert {name for name in names - GLOBALS if not name.startswith(internal_prefixes)} == {"KEYS", "ARGV"}
 
 
 def test_no_shipped_module_stays_a_table() -> None:
