@@ -42,7 +42,7 @@ jobs:
       - uses: ./.github/actions/test-programs
       - run: make --keep-going ${{ matrix.target }}
 
-  # With the make, the shell and the tools that macOS ships. tools/get-redis takes Redis from Homebrew.
+  # With the make, the shell and the tools that macOS ships. On Apple silicon, tools/get-redis takes Redis from Homebrew.
   macos:
     name: make test and make run on ${{ matrix.runner }}
     runs-on: ${{ matrix.runner }}
@@ -55,9 +55,19 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-python@v6
+      - if: runner.arch == 'ARM64'
+        uses: actions/setup-python@v6
         with:
           python-version: "3.13"
+      # Homebrew has dropped Intel Macs. These are the packages that the README names.
+      - if: runner.arch == 'X64'
+        id: conda
+        uses: mamba-org/setup-micromamba@v3
+        with:
+          environment-name: simpul
+          create-args: -c conda-forge python=3.13 redis-server
+      - if: runner.arch == 'X64'
+        run: echo "${{ steps.conda.outputs.environment-path }}/bin" >> "$GITHUB_PATH"
       - run: /usr/bin/make test-first-commands
 
   # Nodes do not run on Windows, so this checks what needs none. `make windows-test` checks the rest under Wine.
