@@ -22,7 +22,7 @@ from simpul_server.keys import Keys, Partition, hash_part
 from simpul_server.limits import ATOMIC_BYTES_MAX
 from simpul_server.lock.lock_keys import LockKeys
 from simpul_server.queue.delivery import receipt_format
-from simpul_server.queue.delivery.ack import checked_result
+from simpul_server.queue.delivery.ack_results import checked_result
 from simpul_server.queue.publishing import outgoing
 from simpul_server.queue.topics import Topic
 

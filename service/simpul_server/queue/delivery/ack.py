@@ -1,6 +1,10 @@
-"""Acknowledge deliveries and, if asked, take the next messages."""
+"""Acknowledge deliveries and, if asked, take the next messages.
 
-from functools import partial
+A delivery is identified by the *receipt* that its consume has returned. The script `queue.ack` checks the receipt, and
+removes the message. Concurrent acks of one delivery each may share a call of `queue.ack_each`. With `then`, the script
+`queue.ack_consume` also delivers the next messages, which saves a busy consumer a round trip.
+"""
+
 from hashlib import blake2b
 from itertools import chain
 from typing import Annotated, Any, Literal
@@ -12,7 +16,6 @@ from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
-from simpul_server.api.payload import check_payload
 from simpul_server.api.response_guarantees import ACKNOWLEDGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
@@ -28,7 +31,7 @@ from simpul_server.errors import SimpulError
 from simpul_server.limits import ACK_BATCH_MAX
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.delivery import receipt_format
+from simpul_server.queue.delivery import ack_results, receipt_format
 from simpul_server.queue.delivery.consume import (
     ConsumeCall,
     ConsumeRequest,
@@ -36,24 +39,22 @@ from simpul_server.queue.delivery.consume import (
     deliveries_of,
     requeue_if_response_lost,
 )
-from simpul_server.queue.delivery.drop_journals import drop_journals
+from simpul_server.queue.delivery.drop_journals import drop_journals_if_nearly_full
 from simpul_server.queue.delivery.receipt_format import ReceiptParts
 from simpul_server.queue.fields import CONSUMER_DEFAULT, TOPIC_DEFAULT, ConsumeMax, Receipt, VisibilityMs, WaitMs
-from simpul_server.queue.publishing.outgoing import pack_texts
-from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.queue.refusals import receipt_refusal, refusal
-from simpul_server.queue.steps.outcomes import is_child_id
 from simpul_server.queue.topics import Topic
-from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.lua_build.lua_header import OK
-from simpul_server.store.scripts import capabilities
 from simpul_server.store.scripts.multi_call_requests import Changes, promises_no_change
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
 ACK = Script("queue.ack", priority=CallPriority.COMPLETION)
 ACK_CONSUME = Script("queue.ack_consume", priority=CallPriority.COMPLETION)
+
+_CURRENT = ""
+"""In the parts of a receipt, this matches whichever delivery of the message is current."""
 
 
 class AckRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -135,55 +136,23 @@ async def ack(queues: QueueContext, request: AckRequest, caller: Caller = PRESEN
     If a single delivery is refused, `then` takes no messages.
     """
     receipts = _receipts_of(request)
-    then = _consume_request_of(request)
-    if then is not None:
-        return await _ack_and_consume(queues, request, receipts, ConsumeCall(queues, then), caller)
+    if request.then is not None:
+        return await _ack_and_consume(queues, request, receipts, caller)
+    if isinstance(request.visibility_ms, int) or request.max != 1 or request.wait_ms:
+        raise FieldInvalid(field="then", reason="is needed for max, visibility_ms and wait_ms")
     topic = queues.topics.get(request.topic, request.subscription)
     if not receipts:
         return BatchAcked(ack=True, acked=0, refused=[])
-    code = None
-    can_share_call = len(receipts) == 1 and request.result is UNSET and not isinstance(request.results, list)
-    if can_share_call:
-        code = await queues.acks.serve(topic, _identity(queues, topic, request), receipts[0])
-    if code is None:
+    shared_result = None  # stays None if the request must make its own call
+    if len(receipts) == 1 and not ack_results.are_given(request):
+        shared_result = await queues.acks.serve(topic, _identity_of(queues, topic, request), receipts[0])
+    if shared_result is None:
         reply, _ = await _acknowledge(queues, request, topic, receipts, consume_arguments={})
         codes = reply.codes
-    else:  # the request has shared a script call with others
-        codes = [code]
-    if queues.scripts.is_nearly_full(topic.partition):
-        await drop_journals(queues, topic, (receipt.id for receipt in receipts))
-    return _count_acks(queues, topic, _response_for(request, receipts, codes))
-
-
-async def _ack_and_consume(
-    queues: QueueContext,
-    request: AckRequest,
-    receipts: list[ReceiptParts],
-    consume_call: ConsumeCall,
-    caller: Caller,
-) -> Acked | BatchAcked:
-    """Acknowledge and take in one step. If a wait is needed, it follows as a request of its own, so a retry finds both
-    outcomes."""
-    is_single_delivery = request.receipts is None
-    arguments = consume_call.arguments(if_acked=1 if is_single_delivery else b"")
-    # An outcome without a change is needed only before a wait. It is left out even then if Redis is nearly full,
-    # because acknowledgements are never refused for lack of memory.
-    if request.request_id and (not request.wait_ms or queues.scripts.is_nearly_full(consume_call.topic.partition)):
-        arguments["keeps_only_changes"] = 1
-    reply, identity = await _acknowledge(queues, request, consume_call.topic, receipts, arguments)
-    done = _count_acks(queues, consume_call.topic, _response_for(request, receipts, reply.codes))
-    deliveries = requeue_if_response_lost(queues, caller, consume_call.topic, identity, deliveries_of(reply.messages))
-    if queues.scripts.is_nearly_full(consume_call.topic.partition):
-        await drop_journals(queues, consume_call.topic, (receipt.id for receipt in receipts))
-    if not deliveries and request.wait_ms:
-        try:
-            deliveries = await consume_call.wait(caller)
-        except SimpulError as error:
-            # The acknowledgement is done. If the wait failed without a change, "no next message" is a correct response.
-            if not promises_no_change(error):
-                raise
-    done.next = Deliveries(deliveries)
-    return done
+    else:
+        codes = [shared_result]
+    await drop_journals_if_nearly_full(queues, topic, receipts)  # a journal has the steps of a durable job
+    return _respond(queues, request, topic, receipts, codes)
 
 
 async def _acknowledge(
@@ -192,124 +161,151 @@ async def _acknowledge(
     topic: Topic,
     receipts: list[ReceiptParts],
     consume_arguments: dict[str, Any],
-) -> tuple[Any, RequestIdentity]:
-    """Acknowledge, and consume if `then` asks for it. Returns the reply with a code for each delivery, and the
-    identity of the last call.
+) -> tuple[Reply, RequestIdentity]:
+    """Make the request's own script call, which also consumes if `then` asks for it.
 
-    With jobs or large messages, one call handles only some deliveries. The others follow in parts, and only the
-    last call consumes.
+    Returns the reply, which has a code for each receipt, and the identity of the call that may have consumed.
     """
     script = ACK_CONSUME if request.then else ACK
-    identity = _identity(queues, topic, request)
-    has_results = request.result is not UNSET or isinstance(request.results, list)
-    results = await _results_of(request) if has_results else []
-    call = partial(_call_with_results, queues, results) if results else queues.topics.call
-    if queues.scripts.accepts_new_calls(topic.partition):
-        queues.waiting_consumers.job_notices.wake_early(topic, (receipt.id for receipt in receipts))
-    reply: Any = await call(script, topic, identity, items=list(chain.from_iterable(receipts)), **consume_arguments)
+    identity = _identity_of(queues, topic, request)
+    results = await ack_results.validated(request) if ack_results.are_given(request) else []
+    _wake_result_waiters_early(queues, topic, receipts)
+    arguments = await ack_results.script_argument(queues, topic, receipts, results) if results else {}
+    items = list(chain.from_iterable(receipts))
+    reply = await queues.topics.call(script, topic, identity, items=items, **arguments, **consume_arguments)
     if not reply.is_ok:
-        raise refusal(reply, request.topic, "", request.request_id)
-    if len(reply.codes) == len(receipts):
-        return reply, identity
-    codes = reply.codes
-    batch_size = len(codes)
-    identities = CallIdentities("queue.ack", request, request.request_id)
-    with Changes(are_made=True):
-        while len(codes) < len(receipts):
-            part = slice(len(codes), len(codes) + batch_size)
-            identity = queues.memory.with_outcome_ttl(topic.partition, identities.next())
-            items = list(chain.from_iterable(receipts[part]))
-            call_part = partial(_call_with_results, queues, results[part], items=items)
-            if part.stop < len(receipts):
-                reply = await call_part(ACK, topic, identity)
-            else:
-                reply = await call_part(script, topic, identity, **consume_arguments)
-            if not reply.is_ok:
-                raise refusal(reply, request.topic, "", request.request_id)
-            codes += reply.codes
-    reply.codes = codes
+        raise refusal(reply, request.topic, request_id=request.request_id)
+    if len(reply.codes) < len(receipts):
+        return await _acknowledge_in_parts(
+            queues,
+            request,
+            topic,
+            receipts,
+            first_codes=reply.codes,
+            results=results,
+            consume_arguments=consume_arguments,
+        )
     return reply, identity
 
 
-async def _call_with_results(
-    queues: QueueContext,
-    results: list[bytes],
-    script: Script,
-    topic: Topic,
-    identity: RequestIdentity,
-    **arguments: Any,
-) -> Reply:
-    """Call a script that acknowledges, with the results for which Redis has room.
-
-    Results are optional data, because refusing the ack would keep consumers from emptying the topics. A child's result
-    is kept like a step's, because its parent cannot finish without it.
-    """
-    if any(results) and queues.scripts.supports(capabilities.JOBS):  # older scripts keep no message
-        ids = arguments["items"][::3]  # each receipt has three parts, and the message id is the first
-        kept = await queues.memory.optional(topic.partition, results, RESULT_DROPPED, lambda at: is_child_id(ids[at]))
-        arguments["results"] = pack_texts(kept)
-    reply: Reply = await queues.topics.call(script, topic, identity, **arguments)
-    return reply
-
-
-async def _results_of(request: AckRequest) -> list[bytes]:
-    """The result of each delivery; empty for none. Raises FieldInvalid, PayloadTooLarge."""
-    single = checked_result("result", request.result)
-    if request.receipts is None:
-        if isinstance(request.results, list):
-            raise FieldInvalid(field="results", reason="needs receipts; one delivery has a result")
-        return [single]
-    if single:
-        raise FieldInvalid(field="result", reason="cannot be combined with receipts; send results")
-    if isinstance(request.results, list) and len(request.results) != len(request.receipts):
-        reason = f"has {len(request.results)} items for {len(request.receipts)} receipts; send null for no result"
-        raise FieldInvalid(field="results", reason=reason)
-    results = []
-    time_slice = TimeSlice()
-    for position, result in enumerate(request.results or ()):
-        results.append(checked_result(f"results[{position}]", result))
-        if time_slice.is_over:
-            await time_slice.yield_to_loop()
-    return results
-
-
-def checked_result(field: str, result: msgspec.Raw | UnsetType) -> bytes:
-    """The bytes of a result; empty for none or null. Raises FieldInvalid, PayloadTooLarge."""
-    checked = check_payload(field, result) if isinstance(result, msgspec.Raw) else b""
-    return b"" if checked == b"null" else checked
-
-
-def _identity(queues: QueueContext, topic: Topic, request: AckRequest) -> RequestIdentity:
-    identity = identity_of("queue.ack", request, request.request_id)
-    return queues.memory.with_outcome_ttl(topic.partition, identity, request.max if request.then else 0)
-
-
-def _count_acks(queues: QueueContext, topic: Topic, done: Acked | BatchAcked) -> Acked | BatchAcked:
-    queues.rates.acknowledged(topic, done.acked if isinstance(done, BatchAcked) else 1)
-    return done
-
-
 def _receipts_of(request: AckRequest) -> list[ReceiptParts]:
-    if (request.id, request.receipt, request.receipts).count(None) != 2:  # exactly one must be given
+    """Parse the one field that names the deliveries. Raises FieldMissing and FieldInvalid."""
+    has_exactly_one = (request.id, request.receipt, request.receipts).count(None) == 2
+    if not has_exactly_one:
         given = [field for field in ("id", "receipt", "receipts") if getattr(request, field) is not None]
         if not given:
             raise FieldMissing(field="receipt")
         raise FieldInvalid(field=given[1], reason=f"cannot be combined with {given[0]}")
     if request.id is not None:
-        encode_name("id", request.id)
-        return [ReceiptParts(request.id, "", "")]
+        encode_name("id", request.id)  # only validates it
+        return [ReceiptParts(request.id, delivery=_CURRENT, generation=_CURRENT)]
     if request.receipt is not None:
         return [receipt_format.parse("receipt", request.receipt)]
     return receipt_format.parse_all("receipts", request.receipts or [])
 
 
-def _consume_request_of(request: AckRequest) -> ConsumeRequest | None:
-    """The request to consume that `then` asks for. Its request id is derived from that of the ack, so that a retry gets
-    the same messages again."""
-    if request.then is None:
-        if isinstance(request.visibility_ms, int) or request.max != 1 or request.wait_ms:
-            raise FieldInvalid(field="then", reason="is needed for max, visibility_ms and wait_ms")
-        return None
+def _identity_of(queues: QueueContext, topic: Topic, request: AckRequest) -> RequestIdentity:
+    """The identity by which a retry is recognized. When memory is short, Redis remembers it for less time."""
+    identity = identity_of("queue.ack", request, request.request_id)
+    return queues.memory.with_outcome_ttl(topic.partition, identity, deliveries=request.max if request.then else 0)
+
+
+def _respond(
+    queues: QueueContext, request: AckRequest, topic: Topic, receipts: list[ReceiptParts], codes: list[str]
+) -> Acked | BatchAcked:
+    """Count the acks for the topic's rates, and build the response. Raises the refusal of a single delivery."""
+    if request.receipts is None:
+        if codes[0] != OK:
+            raise receipt_refusal(codes[0], request.topic, receipts[0].id)
+        queues.rates.acknowledged(topic, 1)
+        return Acked()
+    refused = [
+        RefusedReceipt(receipt, code, receipt_refusal(code, request.topic, parts.id).detail)
+        for receipt, parts, code in zip(request.receipts, receipts, codes, strict=True)
+        if code != OK
+    ]
+    acked = len(receipts) - len(refused)
+    queues.rates.acknowledged(topic, acked)
+    return BatchAcked(ack=not refused, acked=acked, refused=refused)
+
+
+def _wake_result_waiters_early(queues: QueueContext, topic: Topic, receipts: list[ReceiptParts]) -> None:
+    """Wake requests that wait for these jobs to end. Their calls then follow the ack, which saves a round trip."""
+    if queues.scripts.accepts_new_calls(topic.partition):
+        queues.waiting_consumers.job_notices.wake_early(topic, (receipt.id for receipt in receipts))
+
+
+async def _acknowledge_in_parts(
+    queues: QueueContext,
+    request: AckRequest,
+    topic: Topic,
+    receipts: list[ReceiptParts],
+    *,
+    first_codes: list[str],
+    results: list[bytes],
+    consume_arguments: dict[str, Any],
+) -> tuple[Reply, RequestIdentity]:
+    """Continue `_acknowledge` after a call that has handled only the first receipts. Returns the same.
+
+    A script limits its work if the messages are jobs or are large. Only the call with the last part consumes.
+    """
+    codes, part_size = first_codes, len(first_codes)
+    identities = CallIdentities("queue.ack", request, request.request_id)
+    with Changes(are_made=True):  # turns a refusal into OutcomeUnknown, because the first part is done
+        while len(codes) < len(receipts):
+            part = slice(len(codes), len(codes) + part_size)
+            identity = queues.memory.with_outcome_ttl(topic.partition, identities.next())
+            arguments = await ack_results.script_argument(queues, topic, receipts[part], results[part])
+            items = list(chain.from_iterable(receipts[part]))
+            is_last_part = part.stop >= len(receipts)
+            if request.then and is_last_part:
+                reply = await queues.topics.call(
+                    ACK_CONSUME, topic, identity, items=items, **arguments, **consume_arguments
+                )
+            else:
+                reply = await queues.topics.call(ACK, topic, identity, items=items, **arguments)
+            if not reply.is_ok:
+                raise refusal(reply, request.topic, request_id=request.request_id)
+            codes += reply.codes
+    return msgspec.structs.replace(reply, codes=codes), identity
+
+
+# Taking the next messages
+
+
+async def _ack_and_consume(
+    queues: QueueContext, request: AckRequest, receipts: list[ReceiptParts], caller: Caller
+) -> Acked | BatchAcked:
+    """Acknowledge, and take the next messages in the same script call. If there is none, wait as a consume does."""
+    consume_call = ConsumeCall(queues, _consume_request_of(request))
+    topic = consume_call.topic
+    is_single_delivery = request.receipts is None
+    arguments = consume_call.arguments(if_acked=1 if is_single_delivery else b"")
+    # Redis stores the reply for retries. If the call changes nothing, that is needed only before a wait. It is left out
+    # even then if Redis is nearly full, because an ack is never refused for lack of memory.
+    if request.request_id and (not request.wait_ms or queues.scripts.is_nearly_full(topic.partition)):
+        arguments["keeps_only_changes"] = 1
+    reply, identity = await _acknowledge(queues, request, topic, receipts, arguments)
+    response = _respond(queues, request, topic, receipts, reply.codes)
+    deliveries = deliveries_of(reply.messages)
+    requeue_if_response_lost(queues, caller, topic, identity, deliveries)
+    await drop_journals_if_nearly_full(queues, topic, receipts)
+    if not deliveries and request.wait_ms:
+        try:
+            deliveries = await consume_call.wait(caller)
+        except SimpulError as error:
+            # The ack is done. If the wait failed without a change, "no next message" is a correct response.
+            if not promises_no_change(error):
+                raise
+    response.next = Deliveries(deliveries)
+    return response
+
+
+def _consume_request_of(request: AckRequest) -> ConsumeRequest:
+    """The consume that `then` asks for.
+
+    Its wait has a request id of its own, derived from that of the ack, so that a retry gets the same messages again.
+    """
     request_id = None
     if request.request_id is not None:
         request_id = "then-" + blake2b(request.request_id.encode(), digest_size=16).hexdigest()
@@ -322,17 +318,3 @@ def _consume_request_of(request: AckRequest) -> ConsumeRequest | None:
         wait_ms=request.wait_ms,
         request_id=request_id,
     )
-
-
-def _response_for(request: AckRequest, receipts: list[ReceiptParts], codes: list[str]) -> Acked | BatchAcked:
-    """The response for these result codes. Raises the refusal if a single delivery was named and refused."""
-    if request.receipts is None:
-        if codes[0] != OK:
-            raise receipt_refusal(codes[0], request.topic, receipts[0].id)
-        return Acked()
-    refused = [
-        RefusedReceipt(receipt, code, receipt_refusal(code, request.topic, parts.id).detail)
-        for receipt, parts, code in zip(request.receipts, receipts, codes, strict=True)
-        if code != OK
-    ]
-    return BatchAcked(ack=not refused, acked=len(receipts) - len(refused), refused=refused)
