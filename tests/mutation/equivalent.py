@@ -74,7 +74,7 @@ _REASONS = {
     "queue/listing/topic_stream.py:topic_states:drop:3": "the same events are sent, in fewer turns of the event loop",
     "queue/delivery/undeliver.py:undeliver:never:1": "an empty list costs a call of Redis, which gives back nothing",
     "queue/delivery/waiting_consumers.py:WaitingConsumers.stop:drop:3": "the process ends, and its tasks with it",
-    "raft/core.py:Raft.release_held:part:3": "only a vote is addressed to oneself; the type checker asks",
+    "raft/core.py:Raft.send_held_messages:part:3": "only a vote is addressed to oneself; the type checker asks",
     "raft/follower.py:FollowerRules.is_old_snapshot:boundary:1": "a held entry is acknowledged a line later",
     "raft/leader.py:LeaderRules.advance_commit:part:3": "without a new commit there is nothing to give back",
     "raft/leader.py:LeaderRules.last_sendable_index:always:1": "a learner gets the change that adds it a moment later",

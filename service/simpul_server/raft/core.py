@@ -1,14 +1,17 @@
-"""A Raft member as a pure function: messages, ticks and acks in, `Ready` out.
+"""One member of a Raft cluster, as a deterministic state machine without I/O.
 
-This code reads no clock, socket, file or global random source, and never blocks. The runner makes one call at a time,
-from one place:
+This code reads no clock, socket, file or global random source, and never blocks. Its inputs are messages from other
+members, ticks of a timer, and acks that say that a write is on disk or that entries are applied. Its output is a
+`Ready`, which lists what to write, send and apply. runner.py does that I/O, and makes one call at a time:
 
     core.step(message) | core.tick() | core.propose(data) | core.advance(ack) | ...
     if core.has_ready():
-        ready = core.ready()        # see simpul_server.raft.ready for what to do with it
+        ready = core.ready()        # see ready.py for what to do with it
 
-After any exception other than `Refused`, the member must stop. There is one exception to this: `step` raises
-InvariantBroken for a message that contradicts this member's log. The log is then unchanged.
+"§" refers to the Raft paper, and "thesis §" to Ongaro's dissertation.
+
+After an exception, the member must stop, except in two cases that leave its log unchanged: `Refused`, and an
+InvariantBroken from `step` for a message that contradicts the log.
 
 A member is one `Raft` object for as long as it runs. Its role is the variable `role`, and not its class. Because all
 roles work on the same variables, the object is built from a chain of seven classes, each of which inherits from the one
@@ -38,6 +41,7 @@ from simpul_server.raft.follower import FollowerRules
 from simpul_server.raft.messages import (
     AppendReply,
     AppendRequest,
+    Entry,
     HardState,
     Heartbeat,
     HeartbeatReply,
@@ -57,13 +61,17 @@ from simpul_server.raft.state import Outbox, Stored
 
 
 class Raft(FollowerRules):
-    """One member. All inputs come through the methods of this class and `propose`, `read_index`, `transfer_leadership`,
-    `add_learner`, `promote`, `demote`, `remove`, `report_unreachable`, `report_snapshot`, `report_disk_replaced`."""
+    """One member.
+
+    Its inputs are the methods under "Inputs", `advance`, and these inherited ones: `propose`, `read_index`,
+    `transfer_leadership`, `add_learner`, `promote`, `demote`, `remove`, `report_unreachable`, `report_snapshot` and
+    `report_disk_replaced`.
+    """
 
     def __init__(self, config: Config, random: Random, stored: Stored | None = None) -> None:
         """`random` draws the election timeouts; seed it for a reproducible member.
 
-        Raises ConfigError for a broken rule and CorruptState when `stored` contradicts itself.
+        Raises ConfigError for an invalid `config`, and CorruptState if `stored` contradicts itself.
         """
         super().__init__(config, random, stored or Stored())
         self.handlers: dict[type[Any], Callable[[Any], None]] = {
@@ -85,22 +93,22 @@ class Raft(FollowerRules):
     # Inputs
 
     def step(self, message: Message) -> None:
-        """Take one message. It is ignored unless it comes from another node and is addressed to this one.
+        """Process one message. It is ignored unless it comes from another node and is addressed to this one.
 
-        The sender of a request may not be a member as far as this node knows, because it may have been added since
-        (thesis §4.1). Replies count only from nodes that were asked.
+        A request is accepted even from an unknown sender, which may be a member that this node has not learned of yet
+        (thesis §4.1). A reply counts only from a node that was asked.
 
         Raises InvariantBroken if the message proves that some member broke a rule.
         """
         if message.to != self.id or message.sender == self.id:
             return
         if message.term > self.term:
-            if not self.admit_newer(message):
+            if not self.adopt_newer_term(message):
                 return
         elif self.is_stale(message):
             self.reply_to_stale(message)
             return
-        peer = self.peers.get(message.sender)
+        peer = self.peers.get(message.sender)  # only a leader has peers
         if peer is not None:
             peer.silent_ticks = 0
         self.handlers[type(message)](message)
@@ -109,10 +117,10 @@ class Raft(FollowerRules):
         """Whether the message is from an older term and no longer valid (§5.1)."""
         return message.term < self.term
 
-    def admit_newer(self, message: Message) -> bool:
+    def adopt_newer_term(self, message: Message) -> bool:
         """Adopt a newer term (§5.1). Returns False if the message must be ignored.
 
-        Pre-votes name a term that has not begun yet, so they do not change the term.
+        A pre-vote, the poll before an election, names a term that has not begun yet. So it does not change the term.
         """
         if self.is_disruptive(message):
             return False
@@ -122,8 +130,10 @@ class Raft(FollowerRules):
         return True
 
     def tick(self) -> None:
-        """One tick has passed. After a stall, first take all waiting messages, and then pass at most a heartbeat's
-        worth of ticks.
+        """Advance the timers by one tick.
+
+        After the process has stalled, the runner must first pass all pending messages to `step`, and then tick for at
+        most one heartbeat interval. Otherwise the member would blame its own stall on the others.
         """
         self.ticks += 1
         if self.role is Role.LEADER:
@@ -131,18 +141,20 @@ class Raft(FollowerRules):
         else:
             self.tick_election()
 
-    def quiet_ticks(self) -> int:
-        """The number of ticks for which only counters would change if no message arrives. A runner that counts them can
-        sleep in the meantime. (A leader may also give up requests in between, but it can do that with its next
-        heartbeats as well.)"""
+    def idle_ticks(self) -> int:
+        """The ticks until the next timeout or heartbeat. The runner can sleep that long if no message arrives.
+
+        A leader's pending requests may time out earlier, but that can wait until its next heartbeat.
+        """
         if self.role is Role.FOLLOWER:
             return self.timeout_ticks - self.election_elapsed
-        every = self.config.heartbeat_ticks
-        return every - (self.heartbeat_elapsed if self.role is Role.LEADER else self.election_elapsed % every)
+        interval = self.config.heartbeat_ticks
+        if self.role is Role.LEADER:
+            return interval - self.heartbeat_elapsed
+        return interval - self.election_elapsed % interval  # a candidate repeats its requests at this interval
 
     def compact(self, snapshot: Snapshot) -> None:
-        """The state machine was stored durably as `snapshot`. Forget the entries that are more than trailing_entries
-        behind it.
+        """Drop the entries that are more than `trailing_entries` behind `snapshot`, which must already be on disk.
 
         Raises InvariantBroken if the snapshot is ahead of the applied entries or has a wrong term.
         """
@@ -151,12 +163,12 @@ class Raft(FollowerRules):
     # Outputs
 
     def has_ready(self) -> bool:
-        """True if `ready()` would return work."""
-        self.flush()
+        """Whether `ready()` would return work."""
+        self.flush()  # a leader puts its due entries and heartbeats into the outbox
         return (
             bool(self.outbox)
             or self.needs_write()
-            or bool(self.log.next_committed(0))
+            or bool(self.log.next_committed(max_bytes=0))  # at least one entry is returned, whatever the limit
             or self.reported_soft_state != self.soft_state()
         )
 
@@ -164,52 +176,65 @@ class Raft(FollowerRules):
         """Return the work that has come up since the last call. Each piece is returned only once."""
         self.flush()
         outbox, self.outbox = self.outbox, Outbox()
-        soft = self.soft_state()
-        changed = soft if soft != self.reported_soft_state else None
-        self.reported_soft_state = soft
+        soft_state = self.soft_state()
+        has_soft_state_changed = soft_state != self.reported_soft_state
+        self.reported_soft_state = soft_state
         committed = self.log.next_committed(self.config.max_apply_bytes)
         if committed:
             self.log.applying = committed[-1].index
-        messages, reads, events = tuple(outbox.messages), tuple(outbox.read_states), tuple(outbox.events)
-        apply_ack = ApplyAck(committed[-1].index) if committed else None
-        lost = tuple(outbox.reads_lost)
-        if not self.needs_write():
-            return Ready(None, None, (), None, messages, committed, apply_ack, reads, lost, changed, events)
-        hard_state = HardState(self.term, self.vote, self.log.storable_commit)
-        snapshot, entries = self.unhanded_snapshot, self.log.unhanded()
-        ack = self.hand_to_storage()
-        return Ready(hard_state, snapshot, entries, ack, messages, committed, apply_ack, reads, lost, changed, events)
+        hard_state, snapshot, write_ack = None, None, None
+        entries: tuple[Entry, ...] = ()
+        if self.needs_write():
+            hard_state = HardState(self.term, self.vote, self.log.storable_commit)
+            snapshot, entries = self.unhanded_snapshot, self.log.unhanded()
+            write_ack = self.begin_write()
+        return Ready(
+            hard_state=hard_state,
+            snapshot=snapshot,
+            entries=entries,
+            write_ack=write_ack,
+            messages=tuple(outbox.messages),
+            committed=committed,
+            apply_ack=ApplyAck(committed[-1].index) if committed else None,
+            read_states=tuple(outbox.read_states),
+            reads_lost=tuple(outbox.reads_lost),
+            soft_state=soft_state if has_soft_state_changed else None,
+            events=tuple(outbox.events),
+        )
 
     def needs_write(self) -> bool:
-        """Whether storage lacks something. Entries wait for a new commit index to be stored before they are applied."""
+        """Whether there is something to write: a term, a vote, entries, a snapshot, or a new commit index.
+
+        The commit index is written because entries are applied only once it is on disk. In the log's variables,
+        "handed" means passed to storage, and "durable" means confirmed by it.
+        """
         return self.has_unwritten() or self.log.handed_commit < self.log.storable_commit
 
-    def hand_to_storage(self) -> WriteAck:
-        """Puts everything unwritten into one numbered write."""
+    def begin_write(self) -> WriteAck:
+        """Mark everything unwritten as passed to storage, and return the ack that will confirm the write."""
         self.term_or_vote_changed = False
         self.unhanded_snapshot = None
         log = self.log
         log.handed = log.last
         log.handed_commit = log.storable_commit
         self.write_number += 1
-        waiting = log.pending_snapshot.index if log.pending_snapshot else 0
-        ack = WriteAck(self.write_number, self.term, log.last, log.last_term, waiting, log.handed_commit)
+        snapshot_index = log.pending_snapshot.index if log.pending_snapshot else 0
+        ack = WriteAck(self.write_number, self.term, log.last, log.last_term, snapshot_index, log.handed_commit)
         self.writes_out.append(ack)
         self.write_ticks.append(self.ticks)
         return ack
 
     def advance(self, ack: WriteAck | ApplyAck) -> None:
-        """Something that a Ready asked for is done: the write is durable, or the entries are applied."""
+        """Process the ack of a `Ready`: its write is on disk, or its entries are applied."""
         if isinstance(ack, ApplyAck):
             self.log.applied = max(self.log.applied, min(ack.index, self.log.applying))
-        elif ack in self.writes_out:
-            self.written(ack)
+        elif ack in self.writes_out:  # the writes in flight
+            self.on_write_ack(ack)
 
-    def written(self, ack: WriteAck) -> None:
-        """The disk has this write and all earlier ones. Count it, and send the messages that depended on it.
+    def on_write_ack(self, ack: WriteAck) -> None:
+        """Record that this write and all earlier ones are on disk, and send the messages that waited for that.
 
-        That the write is finished, and its commit index, are true in any term. But what an old write says about the
-        rest of the log may no longer be true.
+        An ack from an earlier term confirms only its commit index, because its entries may have been replaced since.
         """
         while self.writes_out and self.writes_out[0].number <= ack.number:
             self.writes_out.popleft()
@@ -220,18 +245,21 @@ class Raft(FollowerRules):
         self.written_term = ack.term
         self.log.snapshot_stored(ack.snapshot_index)
         self.log.stable_to(ack.last_index, ack.last_term)
-        self.release_held()
+        self.send_held_messages()
         if self.role is Role.LEADER:
             self.advance_commit()
 
-    def release_held(self) -> None:
-        """Sends the promises that are now backed by the disk. Those of an older term have no receiver any more."""
-        while self.held and not self.is_undurable(self.held[0][0]):
-            _, message = self.held.popleft()
+    def send_held_messages(self) -> None:
+        """Send the votes, vote requests and append replies whose writes are on disk now. Drop those of older terms."""
+        while self.held:
+            write_number, message = self.held[0]
+            if self.is_undurable(write_number):
+                return
+            self.held.popleft()
             if message.term < self.term:
                 continue
             if isinstance(message, VoteReply) and message.to == self.id:
-                self.on_vote_reply(message)
+                self.on_vote_reply(message)  # a candidate's vote for itself
             else:
                 self.outbox.messages.append(message)
 

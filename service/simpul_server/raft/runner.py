@@ -133,7 +133,7 @@ class Runner:
         is_alone = self.core.voters == (self.core.id,)
         election_ticks = self.config.election_ticks
         absent_ticks = 2 * election_ticks if is_alone else election_ticks - self.config.heartbeat_ticks
-        self._enqueue(self.core.count_absence, absent_ticks)
+        self._enqueue(self.core.count_downtime, absent_ticks)
         self._enqueue(self.core.tick)
         self._set_timer()
         self._notify_changed()
@@ -263,7 +263,7 @@ class Runner:
         if self._timer is not None:
             self._timer.cancel()
         most = QUIET_HEARTBEATS * self.config.heartbeat_ticks
-        self._planned_ticks = max(1, min(self.core.quiet_ticks(), most))
+        self._planned_ticks = max(1, min(self.core.idle_ticks(), most))
         self._timer = self._loop.call_at(self._ticked_at + self._planned_ticks * self._timing.tick_s, self._on_timer)
 
     def _ticks_due(self) -> int:

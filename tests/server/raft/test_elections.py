@@ -176,7 +176,7 @@ def test_a_restarted_member_that_asks_early_does_not_disturb_its_leader() -> Non
     term = world.core("n1").term
     world.restart("n2")
     core = world.core("n2")
-    core.count_absence(ELECTION - HEARTBEAT)
+    core.count_downtime(ELECTION - HEARTBEAT)
     world.tick("n2", core.timeout_ticks - (ELECTION - HEARTBEAT))
     assert core.role is Role.PRE_CANDIDATE
     world.deliver()
@@ -189,7 +189,7 @@ def test_a_restarted_member_that_asks_early_does_not_disturb_its_leader() -> Non
 def test_downtime_shortens_the_election_timeout_but_is_not_reported_as_leader_silence() -> None:
     world = World(3)
     core = world.core("n1")
-    core.count_absence(ELECTION - HEARTBEAT)
+    core.count_downtime(ELECTION - HEARTBEAT)
     waited = core.timeout_ticks - (ELECTION - HEARTBEAT)
     world.tick("n1", waited)
     [asked] = [event for event in world.hosts["n1"].events if isinstance(event, StartedPreVote)]

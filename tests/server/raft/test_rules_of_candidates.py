@@ -62,7 +62,7 @@ def test_a_member_produces_no_output_before_the_last_of_its_quiet_ticks() -> Non
         core = world.core("n1")
         for _ in range(3):
             assert core.role is role
-            for _ in range(core.quiet_ticks() - 1):
+            for _ in range(core.idle_ticks() - 1):
                 core.tick()
                 assert not core.has_ready(), role
             core.tick()
