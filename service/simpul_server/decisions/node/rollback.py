@@ -14,7 +14,7 @@ import asyncio
 from collections.abc import Callable
 from contextlib import suppress
 
-from simpul_server.decisions.node.fence import Reporting
+from simpul_server.decisions.node.reports import Reporting
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.keys import Partition

@@ -8,8 +8,9 @@ from typing import Any
 import pytest
 
 from simpul_server.decisions.node import fence as fences
+from simpul_server.decisions.node.admission import ACCEPTANCE_TIMEOUT_S
 from simpul_server.decisions.node.delegation import Delegation
-from simpul_server.decisions.node.fence import BLESSING_S, Fence
+from simpul_server.decisions.node.fence import Fence
 from simpul_server.decisions.node.fence_scripts import CHECK_WRITABLE
 from simpul_server.decisions.node.reports import Answer
 from simpul_server.decisions.node.rollback import RAISE_TOKEN_COUNTER, RollbackWatch
@@ -145,7 +146,7 @@ class TestAdmission:
         fenced_node.answer = answer
         began_s = asyncio.get_running_loop().time()
         assert why in await fenced_node.admit()
-        assert asyncio.get_running_loop().time() - began_s == pytest.approx(BLESSING_S)
+        assert asyncio.get_running_loop().time() - began_s == pytest.approx(ACCEPTANCE_TIMEOUT_S)
 
     async def test_slow_first_start_is_not_blamed_on_a_different_redis(self, fenced_node: Node) -> None:
         fenced_node.connect()
@@ -157,7 +158,7 @@ class TestAdmission:
     ) -> None:
         async def report_slowly() -> None:
             fenced_node.log.decide(raised(1, ACCEPTED))
-            await asyncio.sleep(2 * BLESSING_S)
+            await asyncio.sleep(2 * ACCEPTANCE_TIMEOUT_S)
 
         fenced_node.connect()
         monkeypatch.setattr(fenced_node.fence._reporting, "report_trouble", report_slowly)

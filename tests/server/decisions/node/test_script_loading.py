@@ -6,7 +6,7 @@ from unittest.mock import Mock
 import hiredis
 import pytest
 
-from simpul_server.decisions.node.fence import _load_all
+from simpul_server.decisions.node.script_loader import _load_all
 from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.multiplexer import Multiplexer

@@ -1,7 +1,10 @@
-"""Script sets: they are staged and then activated, but never if they cannot read the existing data.
+"""What the log entries that stage and activate a script set do to the replicated state. Every node runs these rules.
 
-A set has the version under which it was staged. Its proposer has checked it. No rule reads its scripts or computes its
-hash, because another release would do that differently.
+The *layout* is the version of the data format in Redis. A set writes one layout, and can read several. It is never
+activated if it cannot read the highest layout that an earlier set may have written.
+
+The rules trust the version under which a set is staged. They neither read its scripts nor compute its hash, because
+nodes of different releases would get different results, and their states would diverge.
 """
 
 import zlib
@@ -17,26 +20,51 @@ from simpul_server.error_registry import (
     ScriptSetUnknown,
 )
 
+NO_SCRIPT_SET = ""
+"""The active version before the first activation."""
 SETS_KEPT = 8
 """How many script sets are kept, including the active one. Of the others, the oldest is removed first."""
 ACTIVATIONS_KEPT = 16
 MIGRATED_LAYOUT = 2
-"""The layout that no later set reads. The leader converts such data before it installs the fence of a later set."""
-_HEAD_BYTES_MAX = 4 << 20
+"""The layout that no later set reads. The leader converts such data before it lets a later set run."""
+_UNPACKED_BYTES_MAX = 4 << 20
 
 
 class _Head(msgspec.Struct, array_like=True):
     """The beginning of a packed set, which is the same in every release."""
 
     layout: int
+    """The layout that the set writes."""
     reads: tuple[int, ...]
+    """The layouts that it can read."""
+
+
+def activate(state: State, command: ActivateScripts, _: Place) -> Outcome:
+    """Make a staged set the active one, provided that the set which the command expects is still active."""
+    stored = state.script_sets.get(command.version)
+    if stored is None:
+        known = ", ".join(state.script_sets) or "none"
+        return refused(ScriptSetUnknown(version=command.version, known=known))
+    if not _starts_migration(state, command, stored):
+        if command.expected != state.script_set:
+            return refused(ScriptSetMoved(active=state.script_set, expected=command.expected))
+        may_have_data = state.layout != 0  # it is 0 until the first activation
+        if may_have_data and state.layout not in stored.reads:
+            reads = ", ".join(map(str, stored.reads))
+            return refused(ScriptSetStrandsData(version=command.version, reads=reads, layout=state.layout))
+    state.layout = max(state.layout, stored.layout)
+    if command.version != state.script_set:
+        state.activations.append(command.version)  # the last one is `state.script_set`
+        del state.activations[:-ACTIVATIONS_KEPT]
+    return Outcome("ok", {"version": command.version})
 
 
 def stage(state: State, command: StageScripts, place: Place) -> Outcome:
+    """Store a set under its version. `place` is the position and time of the log entry."""
     if command.version in state.script_sets:
         return Outcome("ok", {"version": command.version})
     try:
-        unpacked = zlib.decompressobj().decompress(command.packed, _HEAD_BYTES_MAX)
+        unpacked = zlib.decompressobj().decompress(command.packed, _UNPACKED_BYTES_MAX)
         head = msgspec.msgpack.decode(unpacked, type=_Head)
     except (zlib.error, msgspec.DecodeError):
         return refused(ScriptSetInvalid(reason="not a packed script set"))
@@ -45,34 +73,18 @@ def stage(state: State, command: StageScripts, place: Place) -> Outcome:
     return Outcome("ok", {"version": command.version})
 
 
-def activate(state: State, command: ActivateScripts, _: Place) -> Outcome:
-    stored = state.script_sets.get(command.version)
-    if stored is None:
-        known = ", ".join(state.script_sets) or "none"
-        return refused(ScriptSetUnknown(version=command.version, known=known))
-    if not _starts_migration(state, command, stored):
-        if command.expected != state.script_set:
-            return refused(ScriptSetMoved(active=state.script_set, expected=command.expected))
-        if state.layout and state.layout not in stored.reads:
-            reads = ", ".join(map(str, stored.reads))
-            return refused(ScriptSetStrandsData(version=command.version, reads=reads, layout=state.layout))
-    state.layout = max(state.layout, stored.layout)
-    if command.version != state.script_set:
-        state.activations.append(command.version)
-        del state.activations[:-ACTIVATIONS_KEPT]
-    return Outcome("ok", {"version": command.version})
-
-
 def _starts_migration(state: State, command: ActivateScripts, stored: StoredSet) -> bool:
-    """Whether this is the first activation of a later set on data of MIGRATED_LAYOUT.
+    """Whether this activation begins a migration. Its proposer cannot call the active set, and so expects none."""
+    return command.expected == NO_SCRIPT_SET and needs_migration(state, stored.layout)
 
-    Its proposer cannot call the active set, and so expects none.
-    """
-    return not command.expected and state.layout == MIGRATED_LAYOUT and stored.layout > MIGRATED_LAYOUT
+
+def needs_migration(state: State, layout: int) -> bool:
+    """Whether the data has MIGRATED_LAYOUT, and must be converted for a set that writes `layout`."""
+    return state.layout == MIGRATED_LAYOUT and layout > MIGRATED_LAYOUT
 
 
 def _prune(state: State) -> None:
-    """Removes old sets, but keeps the active one, the one for a rollback, and the newest others."""
+    """Remove old sets, but keep the active one, the one for a rollback, and the newest others."""
     active_and_previous = state.activations[-2:]
     for version in list(state.script_sets):
         if len(state.script_sets) <= SETS_KEPT:
