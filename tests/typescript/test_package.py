@@ -64,6 +64,7 @@ def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str,
         "worker-health.mjs",
         "bulk-worker.mjs",
         "burst.mjs",
+        "time-budget.mjs",
         "task-reports.mjs",
     ],
 )

@@ -1,0 +1,35 @@
+/**
+ * The time budget of `stopAfterMs`. `budget.py` has the same rules. At its end the workers start no more functions, and
+ * interrupt none. `steps/step-gate.ts` requeues the durable jobs that still run.
+ */
+
+import { now, sleep } from "../common/clock";
+
+/** Timers do not count the time for which the machine was suspended. */
+export const CHECK_EVERY_MS = 1_000;
+
+export interface BudgetWorker {
+  limit(budget: Budget): void;
+  drain(): Promise<void>;
+}
+
+export class Budget {
+  private readonly endsAt: number;
+
+  constructor(ms: number) {
+    this.endsAt = now() + ms;
+  }
+
+  get hasEnded(): boolean {
+    return now() >= this.endsAt;
+  }
+
+  /** Applies the budget to the workers, also to those that start later. Resolves at its end, or with the signal. */
+  async watch(workers: ReadonlySet<BudgetWorker>, signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      for (const worker of workers) worker.limit(this);
+      if (this.hasEnded) return;
+      await sleep(Math.min(this.endsAt - now(), CHECK_EVERY_MS), signal);
+    }
+  }
+}
