@@ -208,6 +208,19 @@ class CacheMachine(World):
         if request_id:
             self.asked[request_id] = (contents, [removed])
 
+    @rule(key=KEYS, is_current=st.booleans())
+    def invalidate_if_version(self, key: str, is_current: bool) -> None:
+        """Unlike a put, it also matches the version of a stale value or of an absence record."""
+        value = self.there(key)
+        version = value.version if value else 0
+        if_version = version if value and is_current else self.last_version + 1
+        reply = self.run.invalidate(key, if_version=if_version)
+        if if_version != version:
+            assert reply == ("version_mismatch", [str(version).encode()])
+            return
+        assert reply == ("ok", [int(self.shown_version(key) > 0)])
+        self.remove(key)
+
     @rule(tag=st.sampled_from(["t", "u"]))
     def remove_tagged(self, tag: str) -> None:
         _, *names = self.run.keys_with_tag(tag)
@@ -244,6 +257,8 @@ class CacheMachine(World):
         names = [name.decode() for name in self.run.keys_with_prefix(prefix)]
         assert set(matching) <= set(names)
         assert names == sorted(names)
+        for at, name in enumerate(names, 1):
+            assert [later.decode() for later in self.run.keys_with_prefix(prefix, name, 2)] == names[at : at + 2]
         assert all(name.startswith(prefix) for name in names)
         up_to = self.last_version - 1 if before else self.run.counter()
         versions = {key: value.version if (value := self.there(key)) else 0 for key in matching}

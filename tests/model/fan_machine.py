@@ -25,6 +25,9 @@ class SubscriptionRunner(Runner):
     def call(self, script_name: str, name: str, /, **args: Any) -> Reply:
         return super().call(script_name, self._meant(name), **args)
 
+    def each(self, *args: Any, topic: str = "topic", **options: Any) -> Reply:
+        return super().each(*args, topic=self._meant(topic), **options)
+
     def keys_of(self, name: str, request_id: str) -> Mapping[str, bytes]:
         return super().keys_of(self._meant(name), request_id)
 

@@ -1,4 +1,4 @@
-"""Random operations on a topic without settings. Clients retry requests, and acknowledge several messages at once."""
+"""Random operations on a topic without settings. Clients retry requests."""
 
 from typing import Any, NamedTuple
 
@@ -7,8 +7,7 @@ from hypothesis.stateful import precondition, rule
 
 from tests.harness.support import RedisServer
 from tests.lua.runner import Reply, Runner, deliveries_of
-from tests.model.topic_machine import BATCHES, IDS, MOMENTS, PICKS, TopicMachine
-from tests.model.world import MOMENT_MS
+from tests.model.topic_machine import BATCHES, PICKS, TopicMachine
 
 REPEATABLE = ("queue.publish", "queue.consume", "queue.ack_consume", "queue.nack")
 
@@ -81,37 +80,3 @@ class QueueMachine(TopicMachine):
             assert deliveries_of(reply.fields[codes:]) == [one for one in first if self.verdict(one.receipt)[0] == "ok"]
         else:
             assert reply == asked.reply
-
-    def some_receipts(self, picks: list[int]) -> list[str]:
-        return [receipt for pick in picks if (receipt := self.some_receipt(pick))]
-
-    def expect_acks(self, receipts: list[str]) -> list[str]:
-        codes = []
-        for receipt in receipts:
-            code, one = self.verdict(receipt)
-            codes.append(code)
-            if code == "ok" and one:
-                self.topic.remove(one)
-        return codes
-
-    @rule(picks=st.lists(PICKS, min_size=1, max_size=4))
-    def ack_several(self, picks: list[int]) -> None:
-        if receipts := self.some_receipts(picks):
-            expected = self.expect_acks(receipts)
-            assert self.run.ack(*receipts) == expected
-
-    @rule(picks=st.lists(PICKS, min_size=1, max_size=4), most=st.integers(1, 6), visibility=MOMENTS)
-    def ack_and_consume(self, picks: list[int], most: int, visibility: int) -> None:
-        if receipts := self.some_receipts(picks):
-            tick, expected = self.tick(), self.expect_acks(receipts)
-            codes, *found = self.run.ack_consume(*receipts, most=most, visibility_ms=visibility * MOMENT_MS).fields
-            assert [code.decode() for code in codes] == expected
-            self.expect_deliveries(deliveries_of(found), most, visibility, tick)
-
-    @rule(name=IDS)
-    def ack_by_id(self, name: str) -> None:
-        one = self.topic.messages.get(name)
-        is_flying = one is not None and self.topic.is_flying(one)
-        assert self.run.ack(name) == ["already_acked" if one is None else "ok" if is_flying else "receipt_expired"]
-        if one and is_flying:
-            self.topic.remove(one)

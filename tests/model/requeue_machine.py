@@ -71,4 +71,4 @@ class RequeueMachine(World):
 
     @invariant()
     def ready_messages_are_in_order(self):
-        assert [entry[0].decode() for entry in self.run.peek("ready")] == self.ready()
+        assert self.run.peek_ids("ready") == self.ready()

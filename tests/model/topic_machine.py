@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, rule
 
-from tests.lua.runner import Delivered, Message, Reply, now_ms
+from tests.lua.runner import Delivered, Message, Reply, deliveries_of, now_ms
 from tests.model.topic_oracle import Settings, StoredMessage, Topic
 from tests.model.world import MOMENT_MS, World
 
@@ -110,7 +110,7 @@ class TopicMachine(World):
     def begin(self, batch: list[tuple[str, int, int, int, str]], profile: dict[str, Any]) -> None:
         self.open()
         self.receipts: list[str] = []
-        self.batches: list[list[tuple[StoredMessage, str]]] = []
+        self.batches: list[list[str]] = []
         self.letters: list[Letter] = []
         self.elsewhere: dict[str, bytes] = {}
         self.moved: dict[str, int] = {}
@@ -180,6 +180,14 @@ class TopicMachine(World):
     def consume(self, most: int, visibility: int) -> None:
         self.deliver(most, visibility)
 
+    @rule(count=st.integers(2, 4), visibility=MOMENTS)
+    def consume_concurrently(self, count: int, visibility: int) -> None:
+        """A node serves the requests of several consumers in one call."""
+        tick = self.tick()
+        consumers = [f"c{number}" for number in range(count)]
+        reply = self.run.consume_each(*consumers, visibility_ms=visibility * MOMENT_MS)
+        self.expect_deliveries(deliveries_of(reply.fields), count, visibility, tick)
+
     def deliver(self, most: int, visibility: int) -> list[StoredMessage]:
         tick = self.tick()
         return self.expect_deliveries(self.run.consume(most, visibility * MOMENT_MS), most, visibility, tick)
@@ -194,7 +202,7 @@ class TopicMachine(World):
             self.note(got, one)
             one.ends, one.since = self.topic.now + visibility, tick + place
             one.place = tick + place if one.place is None else one.place
-        self.batches.append([(one, one.receipt) for one in expected])
+        self.batches.append([one.receipt for one in expected])
         return expected
 
     def note(self, got: Delivered, one: StoredMessage) -> None:
@@ -234,6 +242,40 @@ class TopicMachine(World):
         if expected == "ok" and one is not None:
             self.topic.remove(one)
 
+    def some_receipts(self, picks: list[int]) -> list[str]:
+        return [receipt for pick in picks if (receipt := self.some_receipt(pick))]
+
+    def expect_acks(self, receipts: list[str]) -> list[str]:
+        codes = []
+        for receipt in receipts:
+            code, one = self.verdict(receipt)
+            codes.append(code)
+            if code == "ok" and one:
+                self.topic.remove(one)
+        return codes
+
+    @rule(picks=st.lists(PICKS, min_size=1, max_size=4))
+    def ack_several(self, picks: list[int]) -> None:
+        if receipts := self.some_receipts(picks):
+            expected = self.expect_acks(receipts)
+            assert self.run.ack(*receipts) == expected
+
+    @rule(picks=st.lists(PICKS, min_size=1, max_size=4), most=st.integers(1, 6), visibility=MOMENTS)
+    def ack_and_consume(self, picks: list[int], most: int, visibility: int) -> None:
+        if receipts := self.some_receipts(picks):
+            tick, expected = self.tick(), self.expect_acks(receipts)
+            codes, *found = self.run.ack_consume(*receipts, most=most, visibility_ms=visibility * MOMENT_MS).fields
+            assert [code.decode() for code in codes] == expected
+            self.expect_deliveries(deliveries_of(found), most, visibility, tick)
+
+    @rule(name=IDS)
+    def ack_by_id(self, name: str) -> None:
+        one = self.topic.messages.get(name)
+        is_flying = one is not None and self.topic.is_flying(one)
+        assert self.run.ack(name) == ["already_acked" if one is None else "ok" if is_flying else "receipt_expired"]
+        if one and is_flying:
+            self.topic.remove(one)
+
     @rule(
         pick=PICKS,
         delay=st.sampled_from([0, 0, 1, 2, None]),
@@ -269,11 +311,19 @@ class TopicMachine(World):
     @rule(pick=PICKS)
     def lose_response(self, pick: int) -> None:
         """The client of a recent delivery disconnected before the response."""
-        if len(self.batches) <= pick % 3 or not (batch := self.batches[-1 - pick % 3]):
-            return
+        if len(self.batches) > pick % 3 and (receipts := self.batches[-1 - pick % 3]):
+            self.expect_undeliver(receipts)
+
+    @rule(picks=st.lists(PICKS, min_size=1, max_size=4))
+    def undeliver(self, picks: list[int]) -> None:
+        """A worker returns any of its messages, of any consumes and in any order."""
+        if receipts := list(dict.fromkeys(self.some_receipts(picks))):
+            self.expect_undeliver(receipts)
+
+    def expect_undeliver(self, receipts: list[str]) -> None:
         self.tick()
-        requeued = [one for one, receipt in batch if self.verdict(receipt) == ("ok", one)]
-        assert self.run.undeliver(*(receipt for _, receipt in batch)) == len(requeued)
+        requeued = [message for code, message in map(self.verdict, receipts) if code == "ok" and message]
+        assert self.run.undeliver(*receipts) == len(requeued)
         self.topic.undeliver(requeued)
 
     @rule(pick=PICKS, visibility=st.sampled_from([1, 2, 3, TOTAL_MOST - 1, TOTAL_MOST]))
@@ -401,6 +451,17 @@ class TopicMachine(World):
         assert self.run.publish(Message(name, b"%d" % self.number), topic=OTHER) == ("ok", [int(is_new)])
         self.elsewhere.setdefault(name, b"%d" % self.number)
 
+    @rule(names=st.lists(IDS, min_size=1, max_size=4, unique=True), state=st.sampled_from(["delayed", "dead"]))
+    def kick_by_id(self, names: list[str], state: str) -> None:
+        topic = self.topic
+        self.tick()
+        found = [topic.messages[name] for name in names if name in topic.messages]
+        chosen = [message for message in found if message.state == state and message.claimed != topic.now]
+        reply = self.run.kick(state, *names)
+        for message in chosen:
+            (topic.redrive if state == "dead" else topic.end_delay)(message)
+        assert reply == ("ok", [len(chosen), len(topic.of(state))])
+
     def kick(self, most: int) -> None:
         chosen = self.topic.of("delayed")[:most]
         reply = self.run.kick("delayed", most=most)
@@ -446,12 +507,16 @@ class TopicMachine(World):
         assert self.run.redis.keys("*:topic") == []
         self.mark()
 
-    @rule(state=st.sampled_from(["ready", "ready", "delayed", "inflight", "waiting", "dead"]))
-    def peek(self, state: str) -> None:
+    @rule(
+        state=st.sampled_from(["ready", "ready", "delayed", "inflight", "waiting", "dead"]),
+        offset=st.sampled_from([0, 0, 1, 3]),
+        limit=st.sampled_from([100, 100, 1, 2]),
+    )
+    def peek(self, state: str, offset: int, limit: int) -> None:
         topic = self.topic
         lists = {"ready": topic.line, "waiting": topic.in_line, "dead": topic.dead}
-        expected = lists[state]() if state in lists else topic.of(state)
-        page = self.run.peek(state)
+        expected = (lists[state]() if state in lists else topic.of(state))[offset : offset + limit]
+        page = self.run.peek(state, offset=offset, limit=limit)
         assert [one[0].decode() for one in page] == [one.id for one in expected]
         assert [one[4].decode() for one in page] == [one.reason for one in expected]
 
