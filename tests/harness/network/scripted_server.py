@@ -31,6 +31,7 @@ def no_timeouts(monkeypatch: pytest.MonkeyPatch) -> None:
         "transport.retry_policy._CONNECT_S": DEADLINE_S,
         "transport.nodes.FIRST_REFRESH_S": 100_000,
         "aio.connections.IDLE_S": 3600,
+        "blocking.connections.IDLE_S": 3600,
         "aio.wire._ADDRESSES_KEPT_S": 3600,
         "aio.shared_reads.SHARED_S": DEADLINE_S,
     }.items():
