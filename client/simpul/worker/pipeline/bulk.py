@@ -135,6 +135,12 @@ class BulkPool(HandlerPool):
     def abandoned(self, call: Delivery, failure: Failure, thread_ended: asyncio.Event) -> None:
         self.give_up(call, failure)
 
+    def skipped(self, call: Delivery) -> None:
+        del self._calls[call]
+        for member in call.members:
+            self.owner.skipped(member)
+        self._check_soon()
+
     def wake(self) -> None:
         self._check_soon()
         self.owner.wake()

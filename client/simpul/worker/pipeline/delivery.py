@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import math
 from collections.abc import Callable, Coroutine, Sequence
 from http import HTTPStatus
 from typing import Any, Literal
 
+from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.queue.message import Attempt, task_name_of
 from simpul.tasks.functions import TaskTable
@@ -29,12 +31,24 @@ class Delivery(Attempt):
     """A late lease has run out, but an extension may still succeed. A node has refused to extend a lost one."""
     hidden_until = 0.0
     """Until when, by `steady_s`, other consumers do not get the message."""
+    may_wait_until = math.inf
+    """Until when, by `steady_s`, it may wait for a slot without another check of its lease."""
     began_at = 0.0
     """When its function was called, by `steady_s`."""
     run_s: float | None = None
     """How long its function took; None until that has ended."""
     result: bytes | None = None
     members: Sequence[Delivery]
+
+    @property
+    def may_start(self) -> bool:
+        """A pool checks this when a slot is free. After a freeze or a blocked event loop, that can come before the
+        timers that requeue waiting messages.
+        """
+        if self.members:
+            return all(member.may_start for member in self.members)
+        is_stale = steady_s() >= max(self.may_wait_until, self.hidden_until)
+        return not is_stale and not self.is_past_budget
 
     @property
     def is_extendable(self) -> bool:

@@ -13,6 +13,7 @@ from simpul.worker.budget import Budget
 from simpul.worker.pipeline.delivery import Deliveries, Delivery
 from simpul.worker.pipeline.dispatcher import Dispatcher
 from simpul.worker.pipeline.handler_pool import Tasks
+from simpul.worker.pipeline.leases import Leases
 
 from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 
@@ -59,7 +60,12 @@ class Backlog:
         self._deliveries = Deliveries(client, client._workers[0], SimpleNamespace(add=lambda *_: None))
         dispatcher = Dispatcher(self._deliveries, self, Tasks, Budget(None))
         async with asyncio.TaskGroup() as group:
-            coroutines = [dispatcher.dispatch(self), dispatcher.requeue_stuck(), dispatcher.watch_running(leases=None)]
+            leases = Leases(self._deliveries, dispatcher.cancel)
+            coroutines = [
+                dispatcher.dispatch(self, leases),
+                dispatcher.requeue_stuck(),
+                dispatcher.watch_running(leases),
+            ]
             loops = [group.create_task(coroutine) for coroutine in coroutines]
             await asyncio.sleep(seconds)
             dispatcher.handlers.end()
@@ -89,7 +95,9 @@ class Backlog:
         number = str(self._delivered)
         message = api_types.Message(ts=0, data=Raw(number))
         fields = api_types.Delivery(id=number, receipt=number, attempt=1, message=message)
-        return Delivery(self._deliveries.worker.message_of(fields), "worker")
+        delivery = Delivery(self._deliveries.worker.message_of(fields), "worker")
+        delivery.hidden_until = math.inf
+        return delivery
 
     def settle(self, delivery: Delivery, outcome: object) -> None:
         assert outcome is None
