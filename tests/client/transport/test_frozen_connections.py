@@ -32,7 +32,7 @@ class Nat(Proxy):
         self.used.add(rest)
         if rest in self._forgotten:
             self.sent_on_forgotten += 1
-            return b""
+            raise ConnectionResetError  # a NAT would stay silent, and the call would use up its timeout
         return chunk
 
     async def edit_reply(self, chunk: bytes, rest: asyncio.StreamReader) -> bytes:
