@@ -2,7 +2,8 @@
 
 It fails on any failed request, lost or repeated message, repeated token, second holder, or error in a node's log. Each
 release leads the other for a while, and gets a snapshot from it. One node goes back in between, and so do the scripts
-if the layout is the same: once beside a node of the release, and once without.
+if the layout is the same: once beside a node of the release, and once without. A release before 0.15.0 cannot run the
+new scripts, so instead all its nodes go back after a rollback.
 """
 
 import asyncio
@@ -16,7 +17,7 @@ import uuid
 from collections import Counter
 from contextlib import ExitStack
 from functools import partial
-from itertools import cycle
+from itertools import cycle, product
 from pathlib import Path
 
 from simpul import AsyncSimpul
@@ -28,7 +29,7 @@ from tests.cluster.upgrade_load import Load
 from tests.harness.clients.counting_client import CountingClient
 from tests.harness.network.plain_balancer import plain_balancer
 from tests.harness.nodes.edited_releases import active, simpul
-from tests.harness.nodes.releases import COMMITS, LATEST, Release
+from tests.harness.nodes.releases import COMMITS, LATEST, Release, commits_since
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, founders, redis_server, running, wait_until
 from tests.upgrade.released_locks import ReleasedLocks, released_locks
 
@@ -246,7 +247,7 @@ class Roll:
         print(f"{time.monotonic() - self._began:5.1f} s  {after}", flush=True)
         self._load.goes_on(ROUNDS)
 
-    def run(self) -> None:
+    def run(self, *, reads_shared_lines: bool) -> None:
         self._goes_on("all nodes run the release")
         old, leader = active(self._nodes[0]), self.leader()
         first, last = (node for node in self._nodes if node is not leader)
@@ -258,7 +259,7 @@ class Roll:
             early = simpul(ROOT, "scripts", "activate", "--url", first.url, "--wait", "2")
             assert early.returncode != 0, "activated while a node cannot read the layout"
             assert active(first) == old
-        elif old != shipped().version:
+        elif old != shipped().version and reads_shared_lines:
             staged = simpul(ROOT, "scripts", "stage", "--url", first.url)
             assert staged.returncode == 0, staged.stderr
             self.scripts("activate", shipped().version, shipped().version)  # with mixed nodes, it must be named
@@ -268,6 +269,9 @@ class Roll:
         self.scripts("activate", shipped().version)
         if old != shipped().version and same_layout:
             self.scripts("rollback", old)
+            if not reads_shared_lines:
+                for is_new, node in product((False, True), self._nodes):
+                    self.restart(node, is_new=is_new)
             self.scripts("activate", shipped().version)
         elif not same_layout:
             assert simpul(ROOT, "scripts", "rollback", "--url", first.url).returncode != 0, "data would be stranded"
@@ -286,7 +290,7 @@ def roll(commit: str, folder: Path) -> None:
         balancer_url = stack.enter_context(plain_balancer(nodes, folder))
         load = FullLoad(nodes, stack.enter_context(released_locks(release.python_path)), balancer_url)
         with load.running():
-            Roll(release, nodes, load).run()
+            Roll(release, nodes, load).run(reads_shared_lines=commit in commits_since("0.15.0"))
         load.judge()
     print(f"no request failed; rounds: {dict(load.done)}; asked another node: {dict(load.retried)}")
     for calls, client in (("puts", load.writer), ("rate limits", load.limiter)):

@@ -1,4 +1,4 @@
-"""Overlapping refreshes with the nodes and clients of 0.14.0, while the scripts are activated and rolled back."""
+"""Overlapping refreshes with the clients and scripts of 0.14.0, while the scripts are activated and rolled back."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -7,9 +7,9 @@ from typing import NamedTuple
 import pytest
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.nodes.edited_releases import active, stage, switch_scripts, upgrade
+from tests.harness.nodes.edited_releases import active, complete_upgrade, switch_scripts
 from tests.harness.nodes.releases import COMMITS, Release
-from tests.harness.support import ROOT, NodeProcess, founders, redis_server, running, wait_until
+from tests.harness.support import NodeProcess, founders, redis_server, running
 from tests.typescript.package import bundle_client, run
 
 pytestmark = pytest.mark.slow
@@ -69,8 +69,8 @@ await sp.close();
 EVERY_TOKEN = [str(number) for number in range(20)]
 
 
-class MixedCluster(NamedTuple):
-    """Two nodes of 0.14.0 and then one of this checkout, whose scripts are active."""
+class UpgradedCluster(NamedTuple):
+    """Three nodes that were upgraded from 0.14.0. The scripts of this checkout are active."""
 
     nodes: list[NodeProcess]
     release: Release
@@ -78,60 +78,60 @@ class MixedCluster(NamedTuple):
 
 
 @pytest.fixture(scope="module")
-def mixed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[MixedCluster]:
+def upgraded(tmp_path_factory: pytest.TempPathFactory) -> Iterator[UpgradedCluster]:
     folder = tmp_path_factory.mktemp("refreshes")
     release = Release(COMMITS["0.14.0"], folder)
     with (
         redis_server(folder / "redis") as server,
         running([release.install(node) for node in founders(folder, server.url)]) as nodes,
     ):
-        old, _, new = nodes
-        old_scripts = active(old)
-        new.command = NodeProcess.command
-        upgrade(new, ROOT)
-        wait_until(lambda: stage(old, shipped()).status == 200, "the old node to stage the set")
-        switch_scripts(nodes, "/scripts/activate", shipped().version)
-        yield MixedCluster(nodes, release, old_scripts)
+        old_scripts = active(nodes[0])
+        complete_upgrade(nodes)
+        yield UpgradedCluster(nodes, release, old_scripts)
 
 
 @pytest.mark.parametrize("method", ["cached", "get_or_put"])
-def test_python_client_of_0_14_0_stores_each_of_its_overlapping_refreshes(mixed: MixedCluster, method: str) -> None:
-    assert mixed.release.run(PYTHON, mixed.nodes[0].url, method).decode().split() == EVERY_TOKEN
+def test_python_client_of_0_14_0_stores_each_of_its_overlapping_refreshes(
+    upgraded: UpgradedCluster, method: str
+) -> None:
+    assert upgraded.release.run(PYTHON, upgraded.nodes[0].url, method).decode().split() == EVERY_TOKEN
 
 
 @pytest.mark.release
 def test_typescript_client_of_0_14_0_stores_each_of_its_overlapping_refreshes(
-    mixed: MixedCluster, tmp_path: Path
+    upgraded: UpgradedCluster, tmp_path: Path
 ) -> None:
-    bundle_client(mixed.release.tree, tmp_path / "simpul.cjs")
+    bundle_client(upgraded.release.tree, tmp_path / "simpul.cjs")
     (tmp_path / "program.mjs").write_text(JAVASCRIPT)
-    assert run("node", "program.mjs", mixed.nodes[0].url, cwd=tmp_path).split() == EVERY_TOKEN
+    assert run("node", "program.mjs", upgraded.nodes[0].url, cwd=tmp_path).split() == EVERY_TOKEN
 
 
-def test_rollback_during_refreshes_keeps_the_values_and_lets_no_older_one_replace_them(mixed: MixedCluster) -> None:
-    old, _, new = mixed.nodes
+def test_rollback_during_refreshes_keeps_the_values_and_lets_no_older_one_replace_them(
+    upgraded: UpgradedCluster,
+) -> None:
+    writer, _, reader = upgraded.nodes
 
     def begin_refresh(key: str) -> str:
-        return str(new.ok("/cache/get", key=key, fill_ms=60_000, refresh=True)["fill_token"])
+        return str(reader.ok("/cache/get", key=key, fill_ms=60_000, refresh=True)["fill_token"])
 
     def store(key: str, token: str) -> str:
-        return str(old.post("/cache/put", {"key": key, "value": token, "fill_token": token}).json.get("code", "ok"))
+        return str(writer.post("/cache/put", {"key": key, "value": token, "fill_token": token}).json.get("code", "ok"))
 
     tokens = {key: [begin_refresh(key) for _ in range(3)] for key in ("pending", "stored", "failed", "removed")}
     assert store("stored", tokens["stored"][1]) == "ok"
-    old.ok("/cache/invalidate", key="failed", fill_token=tokens["failed"][2])
+    writer.ok("/cache/invalidate", key="failed", fill_token=tokens["failed"][2])
 
-    switch_scripts(mixed.nodes, "/scripts/rollback", mixed.old_scripts)
+    switch_scripts(upgraded.nodes, "/scripts/rollback", upgraded.old_scripts)
     assert [store("pending", token) for token in tokens["pending"]] == ["fill_superseded", "fill_superseded", "ok"]
     assert {store("stored", token) for token in tokens["stored"]} == {"fill_superseded"}
-    for node in mixed.nodes:
+    for node in upgraded.nodes:
         assert node.ok("/cache/get", key="stored", consistency="strong")["value"] == tokens["stored"][1]
     assert store("stored", begin_refresh("stored")) == "ok"
-    assert store("failed", old.ok("/cache/get", key="failed", fill_ms=60_000, wait_ms=0)["fill_token"]) == "ok"
-    old.ok("/cache/invalidate", key="removed")
+    assert store("failed", writer.ok("/cache/get", key="failed", fill_ms=60_000, wait_ms=0)["fill_token"]) == "ok"
+    writer.ok("/cache/invalidate", key="removed")
     of_old_scripts = begin_refresh("removed")
 
-    switch_scripts(mixed.nodes, "/scripts/activate", shipped().version)
+    switch_scripts(upgraded.nodes, "/scripts/activate", shipped().version)
     of_new_scripts = begin_refresh("removed")
     assert {store(key, token) for key in tokens for token in tokens[key]} == {"fill_superseded"}
     assert [store("removed", of_old_scripts), store("removed", of_new_scripts)] == ["ok", "ok"]

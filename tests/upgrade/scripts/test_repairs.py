@@ -9,7 +9,7 @@ from simpul.cli.main import cli
 from simpul.cli.queue_commands import queue_options
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.nodes.edited_releases import activate, active, stage, upgrade
+from tests.harness.nodes.edited_releases import complete_upgrade, stage, upgrade
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, RedisServer, founders, running, wait_until
 
@@ -54,10 +54,11 @@ def test_repairs_work_at_each_stage_of_an_upgrade(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     release, own = Release(COMMITS["0.12.0"], tmp_path), shipped()
-    with running([release.install(node) for node in founders(tmp_path, server.url)]) as (old, _, new):
+    with running([release.install(node) for node in founders(tmp_path, server.url)]) as nodes:
+        old, _, new = nodes
         new.command = NodeProcess.command
         upgrade(new, ROOT)
-        wait_until(lambda: stage(old, own).status == 200, "the old node to stage the set")
+        wait_until(lambda: stage(new, own).status == 200, "the set to be staged")
         check_purge_and_redrive(old, "old node", monkeypatch)
         check_purge_and_redrive(new, "old scripts", monkeypatch)
         with Simpul(old.url, timeout=DEADLINE_S) as sp, pytest.raises(SimpulError, match=r"needs release 0\.13\.0"):
@@ -66,12 +67,11 @@ def test_repairs_work_at_each_stage_of_an_upgrade(
         bury_family(new, "a")
         assert new.ok("/queue/rerun", topic="a", ids=["j"], step="s")["child_topics"] == ["a children"]
 
-        wait_until(lambda: activate(new, own).status == 200, "the activation")
-        wait_until(lambda: active(old) == own.version, "the old node to use the new scripts")
-        check_purge_and_redrive(old, "new scripts", monkeypatch)
+        complete_upgrade(nodes)
+        check_purge_and_redrive(new, "new scripts", monkeypatch)
         for topic in "bc":
-            bury_family(old, topic)
-        assert old.ok("/queue/redrive", topic="b", restart=True)["redriven"] == 1
-        assert old.ok("/queue/rerun", topic="c", ids=["j"], step="s")["jobs"][0]["reason"] is None
-        wait_until(lambda: old.get("/queue/c").json["child_check"] == "none", "the end of the wind-down")
-        assert old.ok("/queue/redrive", topic="c children")["skipped_jobs"][0]["reason"] == "parent_undone"
+            bury_family(new, topic)
+        assert new.ok("/queue/redrive", topic="b", restart=True)["redriven"] == 1
+        assert new.ok("/queue/rerun", topic="c", ids=["j"], step="s")["jobs"][0]["reason"] is None
+        wait_until(lambda: new.get("/queue/c").json["child_check"] == "none", "the end of the wind-down")
+        assert new.ok("/queue/redrive", topic="c children")["skipped_jobs"][0]["reason"] == "parent_undone"

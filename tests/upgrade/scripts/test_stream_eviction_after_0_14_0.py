@@ -1,12 +1,11 @@
-"""Nodes of 0.14.0, which list no stream in the eviction index, share streams and scripts with those of this release."""
+"""Nodes of 0.14.0, which list no stream in the eviction index, share streams with those of this release."""
 
 from pathlib import Path
 
 import pytest
 
-from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.clients.streaming_jobs import eviction_index_size, item_kinds, run_streaming_jobs, stream_keys
-from tests.harness.nodes.edited_releases import activate, active, stage, upgrade
+from tests.harness.nodes.edited_releases import active, complete_upgrade, switch_scripts, upgrade
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.redis.memory_levels import BALLAST_BYTES, filled_to, refuses_new_work
 from tests.harness.redis.redis_servers import ask
@@ -51,8 +50,8 @@ def evict_all(old: NodeProcess, new: NodeProcess, server: RedisServer) -> None:
 
 
 @pytest.mark.release
-def test_both_releases_call_both_script_sets(tmp_path: Path) -> None:
-    release, own = Release(COMMITS["0.14.0"], tmp_path), shipped()
+def test_streams_of_0_14_0_are_used_and_evicted_through_an_upgrade_and_a_rollback(tmp_path: Path) -> None:
+    release = Release(COMMITS["0.14.0"], tmp_path)
     with (
         redis_server(tmp_path) as server,
         running([release.install(node) for node in founders(tmp_path, server.url)]) as nodes,
@@ -64,17 +63,16 @@ def test_both_releases_call_both_script_sets(tmp_path: Path) -> None:
         upgrade(new, ROOT)
         use_streams(old, new, server)
 
-        wait_until(lambda: stage(old, own).status == 200, "the old node to stage the set")
-        wait_until(lambda: activate(new, own).status == 200, "the activation")
-        wait_until(lambda: all(active(node) == own.version for node in nodes), "all nodes to use the new scripts")
+        complete_upgrade(nodes)
         use_streams(old, new, server)
         run_streaming_jobs(new, "kept", ["before"], ["a"])
         evict_all(old, new, server)
         assert item_kinds(old, "kept", "before") == ["gap"]
         run_streaming_jobs(new, "kept", ["after"], ["a"])
 
-        wait_until(lambda: new.post("/scripts/rollback", {}).status == 200, "the rollback")
-        wait_until(lambda: all(active(node) == old_version for node in nodes), "all nodes to use the old scripts")
+        switch_scripts(nodes, "/scripts/rollback", old_version)
+        old.stop()
+        release.install(old).start()
         use_streams(old, new, server)
         assert item_kinds(old, "kept", "after") == ["value"]
         evict_all(old, new, server)

@@ -9,7 +9,7 @@ from simpul import AsyncSimpul, Simpul, SimpulError, current_job
 from simpul_server.store.lua_build.bundle import shipped
 from tests.client.worker.running import workers_of
 from tests.harness.clients.stream_text import GAP, Item, begin, value
-from tests.harness.nodes.edited_releases import active, stage, switch_scripts, upgrade
+from tests.harness.nodes.edited_releases import active, complete_upgrade, stage, switch_scripts, upgrade
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, RedisServer, founders, running, wait_until
 
@@ -65,7 +65,7 @@ def test_jobs_that_emit_finish_on_old_nodes_with_old_scripts_and_after_a_rollbac
         old_version = active(old)
         new.command = NodeProcess.command
         upgrade(new, ROOT)
-        wait_until(lambda: stage(old, own).status == 200, "the old node to stage the set")
+        wait_until(lambda: stage(new, own).status == 200, "the set to be staged")
         for node, topic in ((old, "old node"), (new, "old scripts")):
             caplog.clear()
             begin_job(node, topic)
@@ -75,16 +75,18 @@ def test_jobs_that_emit_finish_on_old_nodes_with_old_scripts_and_after_a_rollbac
         with pytest.raises(SimpulError, match=r"needs release 0\.14\.0"):
             items_of(old, "old node")
 
-        switch_scripts(nodes, "/scripts/activate", own.version)
+        complete_upgrade(nodes)
         for topic in ("kept", "cut off", "purged"):
             begin_job(new, topic)
-        assert old.ok("/queue/purge", topic="purged", ids=["j"])["purged"] == 1
+        assert new.ok("/queue/purge", topic="purged", ids=["j"])["purged"] == 1
 
         switch_scripts(nodes, "/scripts/rollback", old_version)
+        old.stop()
+        release.install(old).start()
         finish_job(old, "cut off")
         assert len(old.ok("/queue/export", topic="kept")["messages"]) == 1
 
-        switch_scripts(nodes, "/scripts/activate", own.version)
+        complete_upgrade(nodes)
         finish_job(new, "kept")
         assert items_of(new, "kept") == [begin("a"), value("a", "a"), begin("b"), value("b", "b")]
         assert items_of(new, "cut off") == [begin("a"), value("a", "a"), GAP]
