@@ -75,6 +75,7 @@ OTHER_WORDS = {
     *("current_user", "assistant_web", "OPENAI_API_KEY"),
     # the environment of a command under `simpul lock`
     *("SIMPUL_LOCK_TOKEN", "SIMPUL_LOCK_OWNER", "LC_ALL", "LC_CTYPE"),
+    *("SIMPUL_MESSAGE_ID", "SIMPUL_MESSAGE_ATTEMPT"),
     # the module of the example for SIMPUL_MIDDLEWARE
     "node_middleware",
     # a reply of scripts

@@ -93,6 +93,17 @@ def test_messages_are_delivered_and_commands_run_with_a_lock(sp: Simpul, system:
 
 
 @pytest.mark.slow
+def test_queue_work_on_macos_ends_the_processes_of_a_failed_command(sp: Simpul) -> None:
+    topic = sp.topic("work-on-macos")
+    topic.configure(max_deliveries=1)
+    topic.publish("no such file")
+    script = "sleep 600 & echo $!; cat >&2; exit 3"
+    code, output = run("macos", "queue", "work", topic.name, "--burst", "--", "sh", "-c", script)
+    assert (code, is_running(int(output))) == (0, False)
+    assert [letter.error for letter in topic.peek("dead")] == ["sh ended with exit code 3: no such file"]
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize(("system", "child"), [("macos", "setsid sleep 600"), ("windows", "sleep 600")])
 def test_a_command_and_what_it_started_end_when_the_lock_is_lost(sp, system, child, client_clock) -> None:
     name = f"lost-on-{system}"

@@ -10,7 +10,7 @@ wheels-test: $(VENV)/.core uv  ## Check that the packages of make run and make t
 	@$(BIN)/python -m pytest -q -p no:cacheprovider tests/install/wheels.py $(ARGS)
 
 windows-test: $(VENV)/.test redis  ## The client and its commands on Windows's Python; needs Wine and micromamba; ARGS="-k ctrl_c" chooses
-	@$(BIN)/python -m pytest -q -p no:cacheprovider $(addprefix tests/systems/wine/,commands.py interrupts.py first_steps.py) $(ARGS)
+	@$(BIN)/python -m pytest -q -p no:cacheprovider $(addprefix tests/systems/wine/,commands.py interrupts.py queue_work.py first_steps.py) $(ARGS)
 
 upgrade-test: $(VENV)/.test redis  ## Upgrade a cluster of the last release to this checkout, node by node and under load
 	@$(BIN)/python -m tests.upgrade.roll $(ARGS)

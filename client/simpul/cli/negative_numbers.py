@@ -13,7 +13,7 @@ def escape_negative_numbers(command: click.Command, words: list[str]) -> list[st
 
     click's own `ignore_unknown_options` would also turn a mistyped option into an argument.
     """
-    value_counts, program_position = value_counts_of(command), _program_position(command)
+    value_counts, program_position = value_counts_of(command), program_position_of(command)
     options: list[str] = []
     arguments: list[str] = []
     remaining = iter(words)
@@ -42,7 +42,7 @@ def value_counts_of(command: click.Command) -> dict[str, int]:
     return {name: option.nargs for option in options for name in option.opts}
 
 
-def _program_position(command: click.Command) -> int | None:
+def program_position_of(command: click.Command) -> int | None:
     """Which argument, counted from 1, begins the command line of another program, as in `simpul lock`."""
     types = [param.type for param in command.params if isinstance(param, click.Argument)]
     return types.index(click.UNPROCESSED) + 1 if click.UNPROCESSED in types else None

@@ -52,6 +52,7 @@ def test_every_argument_of_every_command_takes_a_negative_number() -> None:
         ("queue publish t -1 - 2 -- --key -3", {"data": ("-1", "-", "2", "--key", "-3"), "key": None}),
         ("lock r head -1 --wait 5", {"command": ("head", "-1", "--wait", "5"), "wait": 0}),
         ("lock -7 --wait 5 head -1 --shared", {"name": "-7", "command": ("head", "-1", "--shared"), "wait": 5}),
+        ("queue work t -c 2 head -1 --json", {"command": ("head", "-1", "--json"), "concurrency": 2, "as_json": False}),
         ("lock -7 -- git log -1 -- a", {"name": "-7", "command": ("git", "log", "-1", "--", "a")}),
     ],
 )

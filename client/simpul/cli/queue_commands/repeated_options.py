@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import click
 
-from simpul.cli.negative_numbers import value_counts_of
+from simpul.cli.negative_numbers import program_position_of, value_counts_of
 from simpul.cli.output import echo
 
 _SELECTORS = frozenset(
@@ -30,8 +30,10 @@ def check_repeated_selectors(context: click.Context, words: list[str]) -> None:
 def _values_by_option(command: click.Command, words: list[str]) -> dict[str, list[str]]:
     value_options, remaining = value_counts_of(command), iter(words)
     values: dict[str, list[str]] = {}
+    argument_count, program_position = 0, program_position_of(command)
     for word in remaining:
-        if word == "--":
+        argument_count += not word.startswith("-")
+        if word == "--" or argument_count == program_position:
             break
         option, has_value, attached = word.partition("=")
         if option in value_options:

@@ -27,8 +27,9 @@ from typing import NoReturn
 from msgspec.structs import replace
 
 from simpul.blocking import Held, Simpul
+from simpul.cli.subprocesses.start import exit_code_for_start
 from simpul.cli.under_lock import process_group
-from simpul.cli.under_lock.lock_exits import EXIT_LOST, EXIT_NOT_GRANTED, exit_code_for_start, report, report_lock_lost
+from simpul.cli.under_lock.lock_exits import EXIT_LOST, EXIT_NOT_GRANTED, report, report_lock_lost
 from simpul.cli.under_lock.lock_holding import run_while_held, variables_of
 from simpul.common.clock import steady_s
 from simpul.lock.options import LockOptions
@@ -70,7 +71,7 @@ def _run_command(keeper: int, connection: socket.socket, command: tuple[str, ...
             command, json.loads(variables), before_exec=lambda: connection.sendall(_MESSAGE.pack(os.getpid()))
         )
     except OSError as error:
-        return _finish(keeper, connection, exit_code_for_start(error, options.names[0], command))
+        return _finish(keeper, connection, exit_code_for_start(error, "lock", options.names[0], command))
 
     def watch_keeper() -> None:
         while _receive(connection, 1):

@@ -3,19 +3,18 @@
 from __future__ import annotations
 
 import contextlib
-import errno
 import math
 import os
-import shutil
 import signal
-import subprocess
 import sys
 import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
 from types import FrameType
 
-from simpul.cli.under_lock import background_processes, command_processes, terminal
+from simpul.cli.subprocesses import command_processes
+from simpul.cli.subprocesses.start import start_like_shell
+from simpul.cli.under_lock import background_processes, terminal
 from simpul.cli.under_lock.lock_exits import report
 from simpul.cli.under_lock.lock_holding import OWNER_VARIABLE
 from simpul.common.process_table import Process
@@ -70,7 +69,7 @@ class ProcessGroup:
             signal.pthread_sigmask(signal.SIG_SETMASK, before)
 
         try:
-            self._process = _start(command, {**os.environ, **variables}, prepare)
+            self._process = start_like_shell(command, env={**os.environ, **variables}, preexec_fn=prepare)
             self.id = self._process.pid
             self.processes = processes_of(self.id, os.getsid(0), variables)
             self._signalled_groups.add(self.id)
@@ -213,20 +212,6 @@ def _adopt_orphans() -> None:
             import ctypes  # noqa: PLC0415
 
             ctypes.CDLL(None).prctl(_PR_SET_CHILD_SUBREAPER, ctypes.c_ulong(1))
-
-
-def _start(command: Sequence[str], env: Mapping[str, str], prepare: Callable[[], None]) -> subprocess.Popen[bytes]:
-    """Starts a command as a shell does: with the caller's open files, and a script without #! by /bin/sh."""
-    try:
-        return subprocess.Popen(command, env=env, close_fds=False, preexec_fn=prepare)  # noqa: PLW1509
-    except OSError as error:
-        script = shutil.which(command[0])
-        if error.errno != errno.ENOEXEC or script is None:
-            raise
-        with open(script, "rb") as file:
-            if b"\0" in file.readline(80):
-                raise
-    return _start(["/bin/sh", script, *command[1:]], env, prepare)
 
 
 def start_thread_without_signals(target: Callable[[], None]) -> threading.Thread:

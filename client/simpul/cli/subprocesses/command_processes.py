@@ -27,8 +27,8 @@ class CommandProcesses:
 
     group: int
     session: int
-    marker: str
-    """An entry NAME=VALUE that only the environment of this command has."""
+    marker: str | None = None
+    """An entry NAME=VALUE that only the environment of this command has. None if the whole session is the command's."""
 
     def running(self) -> list[Process]:
         # A process that forks and exits during a scan hides its child from that scan.
@@ -53,17 +53,20 @@ class CommandProcesses:
 
     def _scan(self) -> list[Process]:
         processes = list(list_processes())
-        groups = {self.group, *(process.group for process in processes if self._has_marker(process))}
+        groups = {self.group, *(process.group for process in processes if self._is_of_command(process))}
         members = [process for process in processes if process.group in groups]
         if not members and signal_groups([self.group], 0):
             # /proc can hide the processes of other users.
             return [Process(self.group, 0, self.group, "process group")]
         return [process for process in members if not process.is_zombie]
 
-    def _has_marker(self, process: Process) -> bool:
+    def _is_of_command(self, process: Process) -> bool:
         with suppress(OSError):
-            if os.getsid(process.id) == self.session:
-                return os.fsencode(self.marker) in Path(f"/proc/{process.id}/environ").read_bytes().split(b"\0")
+            if os.getsid(process.id) != self.session:
+                return False
+            if self.marker is None:
+                return True
+            return os.fsencode(self.marker) in Path(f"/proc/{process.id}/environ").read_bytes().split(b"\0")
         return False
 
 

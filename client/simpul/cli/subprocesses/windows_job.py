@@ -37,9 +37,9 @@ class _ProcessIds(ctypes.Structure):
 
 
 class Job:
-    """This process and all that it starts from now on. Its methods raise OSError."""
+    """A process, by default this one, and all that it starts from now on. Its methods raise OSError."""
 
-    def __init__(self, windows: Any) -> None:
+    def __init__(self, windows: Any, process_handle: int | None = None) -> None:
         """`windows`: ctypes, with the names that it has only there."""
         self._windows = windows
         self._kernel = kernel = windows.WinDLL("kernel32", use_last_error=True)
@@ -47,15 +47,20 @@ class Job:
             returns_handle.restype = ctypes.c_void_p
         self._handle = ctypes.c_void_p(self._checked(kernel.CreateJobObjectW(None, None)))
         self._limit(_KILL_ON_JOB_CLOSE)
-        self._checked(kernel.AssignProcessToJobObject(self._handle, ctypes.c_void_p(kernel.GetCurrentProcess())))
+        process = ctypes.c_void_p(kernel.GetCurrentProcess() if process_handle is None else process_handle)
+        self._checked(kernel.AssignProcessToJobObject(self._handle, process))
+
+    def process_ids(self) -> set[int]:
+        found = _ProcessIds()
+        arguments = (self._handle, _PROCESS_ID_LIST, ctypes.pointer(found), ctypes.sizeof(found), None)
+        self._checked(self._kernel.QueryInformationJobObject(*arguments))
+        return set(found.ids[: found.listed])
 
     def others_in_console(self) -> set[int]:
         """The ids of the job's other processes that share this console. Ctrl-C reaches only those."""
-        in_job, in_console = _ProcessIds(), (ctypes.c_uint32 * _PROCESSES_MAX)()
-        arguments = (self._handle, _PROCESS_ID_LIST, ctypes.pointer(in_job), ctypes.sizeof(in_job), None)
-        self._checked(self._kernel.QueryInformationJobObject(*arguments))
+        in_job, in_console = self.process_ids(), (ctypes.c_uint32 * _PROCESSES_MAX)()
         count = self._kernel.GetConsoleProcessList(in_console, _PROCESSES_MAX)  # 0 without a console
-        shared = set(in_job.ids[: in_job.listed]) & set(in_console[:count])
+        shared = in_job & set(in_console[:count])
         return shared - {os.getpid()}
 
     def program_of(self, process_id: int) -> str:
@@ -67,12 +72,16 @@ class Job:
         return PureWindowsPath(path.value).name or "unknown"
 
     def end(self, exit_code: int) -> None:
-        """Terminate all processes, including this one."""
+        """Terminate all processes, including this one if it is in the job."""
         self._checked(self._kernel.TerminateJobObject(self._handle, exit_code))
 
     def detach(self) -> None:
         """Let processes outlive this one."""
         self._limit(0)
+
+    def close(self) -> None:
+        """Terminates the processes, unless they are detached."""
+        self._kernel.CloseHandle(self._handle)
 
     def _limit(self, flags: int) -> None:
         limits = _Limits(flags=flags)

@@ -1,0 +1,1 @@
+"""How `simpul queue work` runs a command for each message."""

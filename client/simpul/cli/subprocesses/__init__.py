@@ -1,0 +1,1 @@
+"""What `simpul lock` and `simpul queue work` share to run a command: its arguments, its start and its processes."""
