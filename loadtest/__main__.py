@@ -22,6 +22,7 @@ NAMES = (
     "endpoints",
     "peers",
     "node",
+    "cold_start",
     "counters",
     "rate_limits",
     "jobs",

@@ -1,5 +1,6 @@
 // counted_tasks.py for the TypeScript client, whose folder is the argument.
-const { Simpul } = require(process.argv[2]);
+// It loads the unbundled build, because the bundle would not use the class that is patched here.
+const { Simpul } = require(`${process.argv[2]}/dist/index.js`);
 const { prototype } = require(`${process.argv[2]}/dist/worker/task-reports.js`).TaskReports;
 
 let isCounting = true;

@@ -51,7 +51,8 @@ def test_each_measurement_prints_figures(name: str) -> None:
 
 @pytest.mark.release
 @pytest.mark.parametrize(
-    ("name", "tables", "all_rows"), [("counters", 1, 2), ("rate_limits", 1, 8), ("network", 4, 38)]
+    ("name", "tables", "all_rows"),
+    [("cold_start", 1, 2), ("counters", 1, 2), ("rate_limits", 1, 8), ("network", 4, 38)],
 )
 def test_comparison_prints_every_row_or_names_a_missing_peer(name: str, tables: int, all_rows: int) -> None:
     ran = bench(name)

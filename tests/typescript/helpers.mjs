@@ -84,8 +84,11 @@ export function block(ms) {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }
 
+/** A module of the client. The bundle has its own copies, so with it a patch would silently have no effect. */
 export function internals(file) {
-  return createRequire(import.meta.url)(`./node_modules/simpul/dist/${file}.js`);
+  const load = (name) => createRequire(import.meta.url)(`./node_modules/simpul/dist/${name}.js`);
+  if (load("index").Simpul !== Simpul) throw new Error("This suite patches the client: use install_unbundled().");
+  return load(file);
 }
 
 /** Changes a constant of the client for one test, so that the test does not take as long as the real timeout. */

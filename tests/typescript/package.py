@@ -74,6 +74,13 @@ def install(folder: Path) -> None:
     run("npm", "install", "--offline", "--no-audit", "--no-fund", f"./{packed}", cwd=folder)
 
 
+def install_unbundled(folder: Path) -> None:
+    """Like `install`, but Node loads the single files of the build, so that `internals()` can patch them."""
+    install(folder)
+    manifest = folder / "node_modules/simpul/package.json"
+    manifest.write_text(manifest.read_text().replace("dist/bundle/", "dist/"))
+
+
 def compile_strictly(folder: Path, *files: str) -> None:
     """Checks the types of programs in a folder with the package, and writes their JavaScript beside them."""
     tools = SOURCES / "node_modules"

@@ -24,7 +24,7 @@ proxy.listen(0, "127.0.0.1", async () => {
   if (route === "no proxy") GLOBAL_AGENT.NO_PROXY = "127.0.0.1";
   const agentCa = process.env.AGENT_CA && fs.readFileSync(process.env.AGENT_CA, "utf8");
   if (agentCa) https.globalAgent.addCACertificates(agentCa);
-  const { Simpul } = require("./dist");
+  const { Simpul } = require("./");
   const sp = new Simpul({ urls: url, ca, timeoutMs: 60_000 });
   const outcome = await new Promise((resolve) => {
     const { request } = https; // a few errors are enough, although the client would retry

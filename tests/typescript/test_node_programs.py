@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.typescript.package import SOURCES, install, run
+from tests.typescript.package import SOURCES, install_unbundled, run
 
 SUITES = [
     "transformer.mjs",
@@ -21,7 +21,7 @@ SUITES = [
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     made = tmp_path_factory.mktemp("program")
-    install(made)
+    install_unbundled(made)
     (made / "node_modules/superjson").symlink_to(SOURCES / "node_modules/superjson")
     for name in ("helpers.mjs", *SUITES):
         shutil.copy(Path(__file__).with_name(name), made)

@@ -13,16 +13,26 @@ import pytest
 
 from simpul_server import __version__
 from tests.harness.support import redis_server, shared_cluster, wait_until
-from tests.typescript.package import PATH, SOURCES, compile_strictly, install, run
+from tests.typescript.package import PATH, SOURCES, compile_strictly, install, install_unbundled, run
 
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """For the suites that patch modules of the client."""
     made = tmp_path_factory.mktemp("program")
+    install_unbundled(made)
+    for source in Path(__file__).parent.glob("*.mjs"):
+        shutil.copy(source, made)
+    return made
+
+
+@pytest.fixture(scope="module")
+def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Has the package unchanged, so Node loads the bundle."""
+    made = tmp_path_factory.mktemp("project")
     install(made)
-    for pattern in ("*.mjs", "*.ts"):
-        for source in Path(__file__).parent.glob(pattern):
-            shutil.copy(source, made)
+    for name in ("bun.mjs", "bundle.mjs", "types.ts"):
+        shutil.copy(Path(__file__).with_name(name), made)
     return made
 
 
@@ -73,31 +83,36 @@ def test_the_slow_suite_in_javascript_passes_with_tls(suite: str, folder: Path, 
 
 
 @pytest.mark.slow
-def test_the_exported_types_describe_the_values(folder: Path) -> None:
-    compile_strictly(folder, "types.ts")
+def test_the_bundle_works_like_the_unbundled_build(project: Path, env: dict[str, str]) -> None:
+    run_suite("bundle.mjs", project, env)
+
+
+@pytest.mark.slow
+def test_the_exported_types_describe_the_values(project: Path) -> None:
+    compile_strictly(project, "types.ts")
 
 
 @pytest.mark.slow
 @pytest.mark.skipif(not shutil.which("bun"), reason="no Bun on this machine: see tests/README.md")
 @pytest.mark.parametrize("environment", ["env", "tls_env"])
 @pytest.mark.first_cases(1)
-def test_a_worker_runs_a_durable_job_under_bun(environment: str, folder: Path, request: pytest.FixtureRequest) -> None:
+def test_a_worker_runs_a_durable_job_under_bun(environment: str, project: Path, request: pytest.FixtureRequest) -> None:
     env = {**request.getfixturevalue(environment), "DO_NOT_TRACK": "1"}
-    assert run("bun", "--no-install", "bun.mjs", cwd=folder, env=env).split() == ["stopped"]
+    assert run("bun", "--no-install", "bun.mjs", cwd=project, env=env).split() == ["stopped"]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("extension", ["mjs", "cjs"])
 def test_an_esbuild_bundle_works_with_a_second_copy_of_the_package(
-    extension: str, folder: Path, env: dict[str, str]
+    extension: str, project: Path, env: dict[str, str]
 ) -> None:
     """The bundle has the worker, and its task uses the installed copy."""
-    (folder / "bundled.js").write_text('export * from "simpul"; export * from "simpul/testing";')
+    (project / "bundled.js").write_text('export * from "simpul"; export * from "simpul/testing";')
     options = "--bundle", "--platform=node", f"--format={'esm' if extension == 'mjs' else 'cjs'}"
-    run(SOURCES / "node_modules/.bin/esbuild", "bundled.js", *options, f"--outfile=bundle.{extension}", cwd=folder)
-    (folder / "two-copies.js").write_text(f"""
+    run(SOURCES / "node_modules/.bin/esbuild", "bundled.js", *options, f"--outfile=app.{extension}", cwd=project)
+    (project / "two-copies.js").write_text(f"""
         import {{ currentJob, Reject, SimpulError }} from "simpul";
-        import * as bundled from "./bundle.{extension}";
+        import * as bundled from "./app.{extension}";
         const sp = new (bundled.Simpul ?? bundled.default.Simpul)();
         const tasks = sp.tasks("two-copies", {{ keepMs: 60_000 }});
         tasks.worker({{ refuse: () => Promise.reject(new Reject(currentJob().topic)) }});
@@ -105,12 +120,12 @@ def test_an_esbuild_bundle_works_with_a_second_copy_of_the_package(
         console.log(error.constructor === SimpulError, error instanceof SimpulError, error.fields.reason);
         await sp.close();
     """)
-    assert run("node", "two-copies.js", cwd=folder, env=env).split() == ["false", "true", "two-copies"]
+    assert run("node", "two-copies.js", cwd=project, env=env).split() == ["false", "true", "two-copies"]
 
 
 @pytest.mark.slow
-def test_a_throw_away_server_is_removed_by_stop_and_when_its_program_is_killed(folder: Path, tmp_path: Path) -> None:
-    (folder / "throw-away.js").write_text("""
+def test_a_throw_away_server_is_removed_by_stop_and_when_its_program_is_killed(project: Path, tmp_path: Path) -> None:
+    (project / "throw-away.js").write_text("""
         import assert from "node:assert/strict";
         import { readdirSync } from "node:fs";
         import { Simpul } from "simpul";
@@ -123,7 +138,7 @@ def test_a_throw_away_server_is_removed_by_stop_and_when_its_program_is_killed(f
         process.kill(process.pid, "SIGKILL");
     """)
     env = {**os.environ, "PATH": PATH, "TMPDIR": str(tmp_path)}
-    ran = subprocess.run(["node", "throw-away.js"], cwd=folder, env=env, capture_output=True, text=True, check=False)
+    ran = subprocess.run(["node", "throw-away.js"], cwd=project, env=env, capture_output=True, text=True, check=False)
     assert ran.returncode == -signal.SIGKILL, ran.stderr
     folders, port = map(int, ran.stdout.split())
     assert folders == 1
@@ -132,11 +147,11 @@ def test_a_throw_away_server_is_removed_by_stop_and_when_its_program_is_killed(f
         assert probe.connect_ex(("127.0.0.1", port)) != 0
 
 
-def test_it_has_the_version_of_the_release_and_installs_offline_without_dependencies(folder: Path) -> None:
-    installed = json.loads((folder / "package-lock.json").read_text())["packages"]
+def test_it_has_the_version_of_the_release_and_installs_offline_without_dependencies(project: Path) -> None:
+    installed = json.loads((project / "package-lock.json").read_text())["packages"]
     assert list(installed) == ["", "node_modules/simpul"]
     assert installed["node_modules/simpul"]["version"] == __version__
-    assert (folder / "node_modules/simpul/dist/vendor/http-parser-js/LICENSE.md").exists()
+    assert (project / "node_modules/simpul/dist/vendor/http-parser-js/LICENSE.md").exists()
 
 
 def test_the_lock_files_name_no_registry() -> None:

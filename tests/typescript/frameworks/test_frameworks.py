@@ -206,10 +206,10 @@ def test_piscina_worker_cancels_a_blocked_thread_and_runs_the_next_job(url, sp) 
             assert worker.terminate() == 0
 
 
-def test_worker_runs_under_jest_with_jsdom(url) -> None:
+def test_jest_with_jsdom_runs_a_worker_and_can_mock_exports(url) -> None:
     with project("jest", url) as app:
         log = app.run("jest --env=jsdom --runInBand --no-watchman --cacheDirectory=cache")
-    assert "1 passed" in log
+    assert "3 passed" in log
     assert "TypeError" not in log
 
 

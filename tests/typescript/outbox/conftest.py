@@ -10,13 +10,13 @@ import pytest
 from tests.harness.databases.postgres import pgbouncer, postgres_server
 from tests.harness.support import redis_server, shared_cluster
 from tests.typescript.dependencies import installed
-from tests.typescript.package import PATH, SOURCES, install
+from tests.typescript.package import PATH, SOURCES, install_unbundled
 
 _HERE = Path(__file__).parent
 
 
 def _program_folder(folder: Path, source: Path, *libraries: str) -> Path:
-    install(folder)
+    install_unbundled(folder)
     for name in libraries:
         (folder / "node_modules" / name).symlink_to(installed(source) / "node_modules" / name)
     (folder / "node_modules/superjson").symlink_to(SOURCES / "node_modules/superjson")

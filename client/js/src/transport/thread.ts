@@ -1,6 +1,6 @@
 /** Sends requests from a thread of their own, so that they reach a node while the event loop is blocked. */
 
-import { Worker } from "node:worker_threads";
+import { Worker as Thread } from "node:worker_threads"; // a bundler would rename the public class Worker
 
 import type { Endpoint } from "./connection";
 
@@ -28,7 +28,7 @@ export function postFromThread(
   const workerData = { url: url.origin + basePath + path, headers, ca, bodies, timeoutMs };
   try {
     // Without the program's flags and variables, it does not load the program's preloaded modules.
-    new Worker(SOURCE, { eval: true, workerData, execArgv: [], env: {} }).on("error", onError).unref();
+    new Thread(SOURCE, { eval: true, workerData, execArgv: [], env: {} }).on("error", onError).unref();
   } catch (error) {
     onError(error);
   }
