@@ -4,11 +4,13 @@ import json
 from collections import Counter
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import pytest
 
 from tests.harness.support import NodeProcess, wait_until
-from tests.typescript.cloudflare.workerd import CONCURRENT_REQUESTS, Workerd, workerd
+from tests.typescript.cloudflare.guide import GUIDE, limited_site
+from tests.typescript.cloudflare.workerd import COMPATIBILITY_DATE, CONCURRENT_REQUESTS, Workerd, workerd
 
 pytestmark = pytest.mark.slow
 
@@ -89,3 +91,16 @@ def test_calls_that_the_runtime_has_cancelled_block_no_later_ones(is_sent: bool,
     assert worker.run("rateLimit", key=name, limit=10)
     assert worker.run("cache", prefix=name, index=0) == ["é😀0", 0, 1]
     assert len(worker.run("publish", topic=name, index=0)) == 3
+
+
+def test_example_of_the_guide_limits_each_address(node: NodeProcess, tmp_path: Path) -> None:
+    with limited_site(tmp_path, SIMPUL_URL=node.url) as site:
+        responses = [site.visit(address) for address in ("ada", "ada", "ada", "bob")]
+    assert [response.status for response in responses] == [200, 200, 429, 200]
+    assert responses[0].body == b"the origin"
+    assert int(responses[2].headers["Retry-After"]) > 0
+
+
+def test_guide_names_the_compatibility_settings_that_are_tested() -> None:
+    (settings,) = (json.loads(block.text) for block in GUIDE.blocks if "nodejs_compat" in block.text)
+    assert (settings["compatibility_date"], settings["compatibility_flags"]) == (COMPATIBILITY_DATE, ["nodejs_compat"])

@@ -11,7 +11,9 @@ import pytest
 from simpul_server.access.credential import Credential
 from tests.harness.network.scripted_server import ScriptedServer, response
 from tests.harness.support import NodeProcess, RedisServer, free_port, shared_cluster, wait_until
+from tests.typescript.cloudflare.guide import EXAMPLE, limited_site
 from tests.typescript.cloudflare.workerd import CONCURRENT_REQUESTS, workerd
+from tests.typescript.package import compile_strictly, install
 
 pytestmark = [pytest.mark.slow, pytest.mark.release]
 
@@ -65,6 +67,23 @@ def test_outage_throws_no_answer_and_does_not_claim_that_nothing_was_sent(tmp_pa
         error = worker.run("put", key="a")
     assert (error["code"], error["retry"]) == ("no_answer", "same-id")
     assert url in error["message"]
+
+
+def test_example_of_the_guide_serves_requests_during_an_outage(tmp_path: Path) -> None:
+    with limited_site(tmp_path, timeout_ms=1000, SIMPUL_URL=f"http://127.0.0.1:{free_port()}") as site:
+        assert [site.visit("ada").status for _ in range(3)] == [200] * 3
+        assert site.worker.log.read_text().count("Serving without a rate limit") == 3
+
+
+def test_example_of_the_guide_fails_with_a_wrong_api_key(node: NodeProcess, tmp_path: Path) -> None:
+    with limited_site(tmp_path, SIMPUL_URL=node.url, SIMPUL_KEY=str(Credential.make())) as site:
+        assert site.visit("ada").status == 500
+
+
+def test_example_of_the_guide_compiles(tmp_path: Path) -> None:
+    install(tmp_path)
+    (tmp_path / "worker.ts").write_text(EXAMPLE)
+    compile_strictly(tmp_path, "worker.ts")
 
 
 def test_api_key_is_sent(node: NodeProcess, tmp_path: Path) -> None:

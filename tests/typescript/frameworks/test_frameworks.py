@@ -102,6 +102,14 @@ class TestNext:
             assert second.result(DEADLINE_S) == {"text": "welcome ada in en", "cookies": None}
 
     @pytest.mark.usefixtures("build")
+    def test_proxy_limits_a_rate(self, app) -> None:
+        port = free_port()
+        with app.start(f"next start --hostname 127.0.0.1 --port {port}") as server:
+            server.wait_for("Ready")
+            statuses = [call(f"http://127.0.0.1:{port}/limited").status for _ in range(3)]
+        assert statuses == [200, 200, 429]
+
+    @pytest.mark.usefixtures("build")
     def test_either_of_two_instances_finds_a_job_right_after_its_commit(self, app, sp) -> None:
         def result_of(job_id: str, port: int):
             return call(f"http://127.0.0.1:{port}/signup/result?id={job_id}")
