@@ -12,8 +12,8 @@
 --   VERSION_MISMATCH version:digits: the key has this version, 0 = it does not exist
 -- Complexity: O(1)
 
--- The put without options, and the most frequent write. To be fast, it takes as few Redis keys as possible and inlines small
--- functions. cache/lib/entry describes what it stores, and the message to the near caches (the nodes' copies of values).
+-- The put without options, and the most frequent write. To be fast, it takes as few Redis keys as possible. cache/lib/entry
+-- describes what it stores, and the message to the near caches (the nodes' copies of values).
 local CacheReply = require("cache.lib.cache_reply")
 local Entry = require("cache.lib.entry")
 local KeyIndex = require("cache.lib.key_index")
@@ -37,12 +37,11 @@ if ARGV.if_version ~= "" then
     return { VERSION_MISMATCH, mismatch }
   end
 end
--- Refuse if Redis has lost the version counter. This inlines CounterLoss.is_lost.
-if not counter or counter - string.match(ARGV.fence, Fence.generation_pattern) * CounterLoss.counts_per_generation < 0 then
+if CounterLoss.is_lost(counter, ARGV.fence) then
   return { FENCE_MISSING }
 end
--- This script cannot update an index of cache keys, because it lacks that Redis key. This inlines KeyIndex.are_names_kept.
-if counter % CounterLoss.counts_per_generation >= KeyIndex.names_mark then
+if KeyIndex.are_names_kept(counter) then
+  -- This script cannot update the partition's index of cache keys, because it lacks that Redis key.
   return { OK, CacheReply.use_put_with_options }
 end
 local version, numeral = redis.call("INCR", KEYS.versions), redis.call("GET", KEYS.versions)

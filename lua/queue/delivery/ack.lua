@@ -28,9 +28,10 @@ if installed ~= ARGV.fence then
   return Fence.refusal(installed, ARGV.fence)
 end
 local has_settings = packed_settings and packed_settings ~= Queue.plain_list_settings
-local is_subscription = KEYS.shared ~= nil
+-- The Redis key `flow` comes only with all others of the group `queue`, and `shared` only for a subscription.
+local has_all_keys, is_subscription = KEYS.flow ~= nil, KEYS.shared ~= nil
 if has_settings or is_subscription then
-  local refusal = Queue.refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
+  local refusal = Queue.refuse_keys(packed_settings, has_all_keys, is_subscription)
   if refusal then
     return refusal
   end

@@ -33,7 +33,9 @@ local Take = require("queue.lib.delivery.take")
 local Queue = require("queue.lib.storage.queue")
 
 local installed, packed_settings = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.settings)
-local refusal = Fence.refusal(installed, ARGV.fence) or Queue.refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
+-- The Redis key `flow` comes only with all others of the group `queue`, and `shared` only for a subscription.
+local has_all_keys, is_subscription = KEYS.flow ~= nil, KEYS.shared ~= nil
+local refusal = Fence.refusal(installed, ARGV.fence) or Queue.refuse_keys(packed_settings, has_all_keys, is_subscription)
 if refusal then
   return refusal
 end
@@ -67,7 +69,7 @@ end
 local due_at = tonumber(redis.call("ZSCORE", KEYS.due, KEYS.ready) or nil)
 local has_settings = packed_settings and packed_settings ~= Queue.plain_list_settings
 local is_plain = not has_settings and due_at and due_at > now_ms and due_at <= request.ends_at
-if not is_plain and not KEYS.flow then
+if not is_plain and not has_all_keys then
   return { TOPIC_KEYS_WANTED, Queue.for_this_call }
 end
 local codes = {}

@@ -16,45 +16,36 @@
 --   TOPIC_FULL (from queue/lib/publishing/store): refused: the messages would exceed the queue's max_length
 -- Complexity: O(n) with n messages, at most 1000; O(log m) each with m messages that are delayed or have attributes
 
--- The script tries three paths in order: a fast path for one plain message, a fast path for several, and the general path. A
--- message is plain if it has no options and no delay. Both fast paths also need a topic with no configured settings.
+-- The script tries three paths in order: PlainPublish.one, PlainPublish.several, and PublishMessages, which has the rules for all
+-- messages and topics. The first two are for "plain" messages, without options or a delay, in a topic without settings.
 --
 -- A topic that has subscriptions is refused with TOPIC_SUBSCRIBED, and the node then calls queue.fan_out.
 local Clock = require("lib.clock")
 local Fence = require("lib.fence")
 local Idempotency = require("lib.idempotency")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
-local FanOut = require("queue.lib.publishing.fan_out")
 local MessageList = require("queue.lib.publishing.message_list")
-local Options = require("queue.lib.publishing.options")
-local Store = require("queue.lib.publishing.store")
-local MemoryReserve = require("queue.lib.storage.memory_reserve")
-local Message = require("queue.lib.storage.message")
+local PlainPublish = require("queue.lib.publishing.plain_publish")
+local PublishMessages = require("queue.lib.publishing.publish_messages")
 local Queue = require("queue.lib.storage.queue")
-local Record = require("queue.lib.storage.record")
 
-local fence, packed_settings = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.settings)
-if fence ~= ARGV.fence then
-  return Fence.refusal(fence, ARGV.fence)
+local installed, packed_settings = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.settings)
+if installed ~= ARGV.fence then
+  return Fence.refusal(installed, ARGV.fence)
 end
-
--- A topic with no configured settings is in one of three states, which the value of the Redis key `settings` shows:
--- * A new topic has no such key. Its first publish must register it in `due`, the partition's index of topics (see Queue.list).
--- * A plain list is registered, and has had neither messages with options nor waiting consumers.
--- * A topic with empty settings may also have messages with options, and waiting consumers that a publish must wake.
+-- The three kinds of topic without settings (see queue/lib/storage/queue). A new topic must be listed in the partition's index,
+-- and one with empty settings may have waiting consumers to wake.
 local is_new_topic = not packed_settings
 local is_plain_list = packed_settings == Queue.plain_list_settings
 local has_empty_settings = packed_settings == Queue.empty_settings
-
--- Only a plain list can do without the last Redis keys, such as KEYS.flow. KEYS.shared is sent only for a subscription.
-if not is_plain_list or KEYS.shared then
-  local refusal = Queue.refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
+-- The Redis key `flow` comes only with all others of the group `queue`, and `shared` only for a subscription.
+local has_all_keys, is_subscription = KEYS.flow ~= nil, KEYS.shared ~= nil
+if is_subscription or not is_plain_list then
+  local refusal = Queue.refuse_keys(packed_settings, has_all_keys, is_subscription)
   if refusal then
     return refusal
-  end
-  -- Queue.refuse_keys lets a new topic pass, but this one call needs KEYS.due to register it.
-  if not KEYS.flow then
-    return { TOPIC_KEYS_WANTED, Queue.for_this_call }
+  elseif not has_all_keys then
+    return { TOPIC_KEYS_WANTED, Queue.for_this_call } -- listing a new topic needs KEYS.due
   end
 end
 if ARGV.fingerprint ~= "" then
@@ -63,26 +54,18 @@ if ARGV.fingerprint ~= "" then
     return early_reply
   end
 end
-local now_ms = Clock.now_digits()
+local now_digits, reserves = Clock.now_digits(), ARGV.reserves == "1"
 
--- The first fast path stores one plain message, which is the most common request. It comes before the functions that the other
--- paths need, because defining those costs more than this whole path.
-local is_plain = ARGV.options == "" and (is_new_topic or is_plain_list or has_empty_settings)
-if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
+-- The fast paths. Each returns nothing if the publish needs the general path.
+local may_be_plain = ARGV.options == "" and (is_new_topic or is_plain_list or has_empty_settings)
+if may_be_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
   if is_new_topic then
     Queue.list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
   end
-  local stored = redis.call("HSETNX", KEYS.messages, ARGV.id, Record.plain(now_ms, ARGV.data))
-  if stored == 1 then
-    local ready_length = redis.call("RPUSH", KEYS.ready, ARGV.id)
-    if ready_length > MemoryReserve.backlog_min and ARGV.reserves == "1" then
-      MemoryReserve.reserve(KEYS.messages, ARGV.id)
-    end
-  end
-  -- A duplicate that may be a dead letter falls through to the general path, which has the Redis keys to check that.
-  if stored == 1 or not Message.may_be_dead(KEYS.messages, ARGV.id) then
+  local stored = PlainPublish.one(KEYS.messages, KEYS.ready, ARGV.id, ARGV.data, now_digits, reserves)
+  if stored then
     if has_empty_settings then
-      WaitingConsumers.wake(Queue.with_settings(KEYS.queue, packed_settings, now_ms + 0))
+      WaitingConsumers.wake(Queue.with_settings(KEYS.queue, packed_settings, now_digits + 0))
     end
     if ARGV.fingerprint ~= "" then
       Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, stored })
@@ -90,65 +73,28 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
     return stored -- a bare number is short for { OK, stored }
   end
 end
-
--- The second fast path stores any number of plain messages. If one of their ids is taken, it stores nothing, and the general
--- path handles them all.
 local messages = ARGV.batch ~= "" and cmsgpack.unpack(ARGV.batch) or { ARGV.id, ARGV.delay_ms, ARGV.data }
-for at = MessageList.delay_at, #messages, MessageList.stride do
-  is_plain = is_plain and messages[at] == "0"
-end
-if is_plain then
-  local are_stored = Store.plainly(KEYS.messages, KEYS.ready, now_ms, messages, 1, MessageList.stride, ARGV.reserves == "1")
-  if are_stored then
-    local reply = { OK }
-    for number = 1, #messages / MessageList.stride do
-      reply[number + 1] = 1
-    end
+if may_be_plain and not MessageList.has_delay(messages) then
+  local reply = PlainPublish.several(KEYS.messages, KEYS.ready, messages, now_digits, reserves)
+  if reply then
     if is_new_topic then
       Queue.list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
     elseif has_empty_settings then
-      WaitingConsumers.wake(Queue.with_settings(KEYS.queue, packed_settings, now_ms + 0))
+      WaitingConsumers.wake(Queue.with_settings(KEYS.queue, packed_settings, now_digits + 0))
     end
     return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
   end
 end
 
--- The general path needs all Redis keys of the queue. If KEYS.flow is missing, the caller has sent only the first few.
-if not KEYS.flow then
+-- The general path.
+if not has_all_keys then
   return { TOPIC_KEYS_WANTED, Queue.for_this_call }
 end
-local queue = Queue.with_settings(KEYS.queue, packed_settings, now_ms + 0)
-local present = {} -- the ids that Store.admit finds in the topic
-queue.now_digits = now_ms
-queue.reserves = ARGV.reserves == "1"
-if queue.config.subscriptions then
-  return FanOut.refuse_subscribed(queue.config)
-end
-local count = #messages / MessageList.stride
-local function id_of(number)
-  return messages[MessageList.stride * (number - 1) + MessageList.id_at]
-end
--- `excess` is the number of old messages that must be dropped to make room, under overflow = drop_oldest.
-local refusal, excess = Store.admit(queue, count, id_of, present)
+local queue = Queue.with_settings(KEYS.queue, packed_settings, now_digits + 0)
+queue.now_digits, queue.reserves = now_digits, reserves
+local refusal, excess, present = PublishMessages.check(queue, messages)
 if refusal then
   return refusal
 end
--- Register the topic in the partition's index of topics, if it is new.
-Queue.list(queue)
-if ARGV.options ~= "" then
-  Queue.mark_special(queue) -- the topic is no longer a plain list
-end
-if excess > 0 then
-  Store.drop_oldest(queue, excess)
-end
-local reply = { OK }
-local options = Options.decode(ARGV.options)
-for number = 1, count do
-  local at = MessageList.stride * (number - 1) + MessageList.id_at
-  local id, delay_ms, data = messages[at], messages[at + 1], messages[at + 2]
-  local message_options = Options.named(options[number])
-  local is_stored = not present[id] and Store.message(queue, id, delay_ms, data, message_options, at) == 1
-  reply[number + 1] = is_stored and 1 or Message.present_as(KEYS.messages, KEYS.delayed, id)
-end
-WaitingConsumers.wake(queue)
+local reply = PublishMessages.store(queue, messages, ARGV.options, excess, present)
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

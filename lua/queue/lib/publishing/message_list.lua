@@ -9,4 +9,14 @@ function MessageList.get(list, number)
   return unpack(list, MessageList.stride * (number - 1) + 1, MessageList.stride * number)
 end
 
+-- Whether any message has a delay or a delivery time.
+function MessageList.has_delay(list)
+  for at = MessageList.delay_at, #list, MessageList.stride do
+    if list[at] ~= "0" then
+      return true
+    end
+  end
+  return false
+end
+
 return MessageList
