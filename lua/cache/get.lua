@@ -18,28 +18,32 @@ local Fence = require("lib.fence")
 -- One MGET reads the fence, the counter and the entries, because a second command would cost more than everything else here.
 local found = redis.call("MGET", KEYS.fence, KEYS.versions, unpack(KEYS, FIRST.entry))
 local installed, counter = found[1], found[2]
-local refusal = Fence.refusal(installed, ARGV.fence) or not counter and { FENCE_MISSING }
-if refusal then
-  return refusal
+if installed ~= ARGV.fence then
+  return Fence.refusal(installed, ARGV.fence)
+elseif not counter then
+  return { FENCE_MISSING }
 end
 
 local reply = { OK, counter }
 for at = FIRST.entry, #KEYS do
-  local entry, known, left_ms = found[at], ARGV[FIRST.known + at - FIRST.entry], nil
-  if entry then
-    local version = Entry.version_if_never_stale(entry)
-    if version == known then
-      entry, left_ms = CacheReply.unchanged, CacheReply.no_lifetime
-    elseif version then
-      left_ms = redis.call("PTTL", KEYS[at])
-    else
-      left_ms = Entry.fresh_left_ms(entry, KEYS[at])
-      if left_ms and Entry.version(entry) == known then
-        entry, left_ms = CacheReply.unchanged, CacheReply.no_lifetime
-      end
+  local entry = found[at] -- `found` is in the order of KEYS
+  local known_version = ARGV[FIRST.known + at - FIRST.entry]
+  local sent, left_ms = CacheReply.no_value, CacheReply.no_lifetime
+  local version = entry and Entry.version_if_never_stale(entry)
+  if version == known_version then
+    sent = CacheReply.unchanged
+  elseif version then
+    sent, left_ms = entry, redis.call("PTTL", KEYS[at])
+  elseif entry then
+    -- An entry with marks, such as a value that stays stored when it is stale, counts only while it is fresh.
+    local fresh_left_ms = Entry.fresh_left_ms(entry, KEYS[at])
+    if fresh_left_ms and Entry.version(entry) == known_version then
+      sent = CacheReply.unchanged
+    elseif fresh_left_ms then
+      sent, left_ms = entry, fresh_left_ms
     end
   end
-  reply[#reply + 1] = left_ms and entry or ""
-  reply[#reply + 1] = left_ms or CacheReply.no_lifetime
+  reply[#reply + 1] = sent
+  reply[#reply + 1] = left_ms
 end
 return reply

@@ -19,11 +19,12 @@ local Memory = require("lib.memory")
 
 local found = redis.call("MGET", KEYS.fence, KEYS.versions)
 local installed, counter = found[1], found[2]
-local early_reply = Fence.refusal(installed, ARGV.fence)
-  or Idempotency.find_outcome(KEYS.outcome, ARGV.fingerprint)
-  or CounterLoss.is_lost(counter, ARGV.fence) and { FENCE_MISSING }
+local early_reply = Fence.refusal(installed, ARGV.fence) or Idempotency.find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply
+end
+if CounterLoss.is_lost(counter, ARGV.fence) then
+  return { FENCE_MISSING }
 end
 if ARGV.if_version ~= "" then
   local version = Entry.version(Entry.read_head(KEYS[FIRST.entry]))
@@ -31,15 +32,17 @@ if ARGV.if_version ~= "" then
     return { VERSION_MISMATCH, version }
   end
 end
+
 local removed = 0
-if ARGV.fill_token ~= "" then
+if ARGV.fill_token == "" then
+  for at = FIRST.entry, #KEYS do
+    removed = removed + Entry.remove(KEYS[at], KEYS.versions, ARGV.channel)
+  end
+else
+  -- The caller had a lease to compute the value, and gives up. Ending the lease lets another caller compute it.
   Memory.ignore_maxmemory(KEYS.fence)
   if not FillLease.release(KEYS[FIRST.entry], ARGV.fill_token, KEYS.versions, ARGV.channel) then
     return { FILL_SUPERSEDED }
-  end
-else
-  for at = FIRST.entry, #KEYS do
-    removed = removed + Entry.remove(KEYS[at], KEYS.versions, ARGV.channel)
   end
 end
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, removed })

@@ -32,9 +32,9 @@ if ARGV.fingerprint ~= "" then
   end
 end
 if ARGV.if_version ~= "" then
-  local mismatch = Entry.version_against(KEYS.entry, ARGV.if_version)
-  if mismatch then
-    return { VERSION_MISMATCH, mismatch }
+  local other_version = Entry.version_against(KEYS.entry, ARGV.if_version)
+  if other_version then
+    return { VERSION_MISMATCH, other_version }
   end
 end
 if CounterLoss.is_lost(counter, ARGV.fence) then
@@ -44,10 +44,12 @@ if KeyIndex.are_names_kept(counter) then
   -- This script cannot update the partition's index of cache keys, because it lacks that Redis key.
   return { OK, CacheReply.use_put_with_options }
 end
+
+-- `numeral` is the new version as a string, which is cheaper to read from Redis than to format. The entry begins with it.
 local version, numeral = redis.call("INCR", KEYS.versions), redis.call("GET", KEYS.versions)
-Entry.write(KEYS.entry, numeral, numeral .. Entry.value_prefix .. ARGV.value, ARGV.ttl_ms, ARGV.channel)
+local entry = numeral .. Entry.value_prefix .. ARGV.value
+Entry.write(KEYS.entry, numeral, entry, ARGV.ttl_ms, ARGV.channel)
 if ARGV.fingerprint == "" then
-  -- A bare number is the cheaper form of the reply { OK, version }.
-  return version
+  return version -- a bare number is short for { OK, version }
 end
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, version })

@@ -11,13 +11,6 @@ local Idempotency = {}
 
 -- An outcome is a MessagePack list. These are the positions of its first two values. Further values depend on the script.
 Idempotency.fingerprint_at, Idempotency.reply_at = 1, 2
--- After a lock grant: the callers that received the grant (see lock/lib/reply_recipients).
-Idempotency.callers_at = 3
--- After a delivery of messages: how often the reply was sent again, and the callers that did not receive it (see
--- queue.undeliver).
-Idempotency.repeats_at, Idempotency.callers_gone_at = 3, 4
--- After an admission by a rate limit: the time of the admission (see cache/lib/admission).
-Idempotency.admitted_at = 3
 
 -- Returns the stored reply if the request is a retry, and nothing if it is new. If the id belongs to another request, returns the
 -- refusal REQUEST_ID_REUSED and true.
@@ -32,17 +25,6 @@ function Idempotency.find_outcome(outcome, fingerprint)
   end
 end
 
--- Checks the fence and looks up the outcome, for scripts that must verify a stored reply before they repeat it. Returns a refusal
--- or nil, and then the stored reply if there is one.
-function Idempotency.begin_request(installed, fence, outcome, fingerprint)
-  local refusal = Fence.refusal(installed, fence)
-  if refusal then
-    return refusal
-  end
-  local first_outcome, is_refused = Idempotency.find_outcome(outcome, fingerprint)
-  return is_refused and first_outcome or nil, first_outcome
-end
-
 -- Stores `reply` for `keep_ms`, and returns it. Call this only if the request changed something, because a refused request should
 -- be evaluated again when it is retried. `caller` is the optional third value of the outcome: the caller that received a grant,
 -- or the time of an admission.
@@ -52,5 +34,25 @@ function Idempotency.keep_outcome(outcome, fingerprint, keep_ms, reply, caller)
   end
   return reply
 end
+
+-- Checks the fence and looks up the outcome, for scripts that must verify a stored reply before they repeat it. Returns a refusal
+-- or nil, and then the stored reply if there is one.
+function Idempotency.begin_request(installed, fence, outcome, fingerprint)
+  local refusal = Fence.refusal(installed, fence)
+  if refusal then
+    return refusal
+  end
+  local first_outcome, is_id_reused = Idempotency.find_outcome(outcome, fingerprint)
+  return is_id_reused and first_outcome or nil, first_outcome
+end
+
+-- The positions of the further values of an outcome.
+-- After a lock grant: the callers that received the grant (see lock/lib/reply_recipients).
+Idempotency.callers_at = 3
+-- After a delivery of messages: how often the reply was sent again, and the callers that did not receive it (see
+-- queue.undeliver).
+Idempotency.repeats_at, Idempotency.callers_gone_at = 3, 4
+-- After an admission by a rate limit: the time of the admission (see cache/lib/admission).
+Idempotency.admitted_at = 3
 
 return Idempotency

@@ -43,27 +43,26 @@ if has_request_id then
     return early_reply
   end
 end
-local generation = string.match(ARGV.fence, Fence.generation_pattern)
+local current_generation = string.match(ARGV.fence, Fence.generation_pattern)
 local now_digits = Clock.now_digits()
-local reply = { OK }
+local reply = { OK } -- Delivery.acknowledge appends a code for each message
 
 -- The fast path is for a plain list: a topic that has had no settings, message options or waiting consumers (see
 -- queue/lib/storage/queue). There an acknowledgement only deletes the message, which needs two Redis keys.
 if not has_settings then
   local plain = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = now_digits }
-  local acked = Delivery.acknowledge(plain, ARGV, FIRST.id, generation, reply)
-  if acked > 0 and has_request_id then
+  local acked_count = Delivery.acknowledge(plain, ARGV, FIRST.id, current_generation, reply)
+  if acked_count > 0 and has_request_id then
     return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
   end
   return reply
 end
 
 -- In any other topic, an acknowledgement may also store a result, free an ordering key and wake consumers.
-local now_ms = now_digits + 0
-local queue = Queue.with_settings(KEYS.queue, packed_settings, now_ms)
+local queue = Queue.with_settings(KEYS.queue, packed_settings, now_digits + 0)
 local end_acked = Delivery.ack_ender(queue, ARGV.results)
-local acked = Delivery.acknowledge(queue, ARGV, FIRST.id, generation, reply, end_acked)
-if acked == 0 then
+local acked_count = Delivery.acknowledge(queue, ARGV, FIRST.id, current_generation, reply, end_acked)
+if acked_count == 0 then
   return reply
 end
 Delivery.after_acks(queue)

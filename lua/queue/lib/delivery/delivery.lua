@@ -1,6 +1,7 @@
 -- Acknowledges deliveries, and adds deliveries to replies. queue/lib/delivery/receipt decides which receipts are valid.
 --
 -- Below, `delivery` is the name of a delivery, `attempt.time`, and `delivered` is its record (see queue/lib/storage/record).
+-- `generation` is the one in which the delivery was made, and `current_generation` that of the caller's fence (see lib/fence).
 local Idempotency = require("lib.idempotency")
 local Memory = require("lib.memory")
 local Limits = require("limits")
@@ -18,12 +19,43 @@ local Delivery = {}
 Delivery.stride = 3
 local delivery_offset, generation_offset = 1, 2
 
+-- Acknowledges each message that has a valid receipt in `receipts`, starting at position `first`. Appends a reply code for each
+-- message to `codes`, and returns the number of acknowledged messages.
+--
+-- A queue with settings needs the callback `end_acked` from Delivery.ack_ender. The call may then stop early, and the remaining
+-- messages get no code. It stops when the read budget is spent, or after jobs_at_once_max messages in a queue with jobs. In such
+-- a queue `end_acked` deletes the records, because a finished job may have to be kept.
+function Delivery.acknowledge(queue, receipts, first, current_generation, codes, end_acked)
+  local ends_jobs = end_acked and queue.config.has_jobs
+  local has_one_receipt = #receipts - first + 1 == Delivery.stride
+  if not has_one_receipt then -- rare
+    return Delivery.acknowledge_many(queue, receipts, first, current_generation, codes, end_acked, ends_jobs)
+  end
+  local id = receipts[first]
+  local field = Record.delivery_field .. id
+  local delivered = redis.call("HGET", queue.messages, field)
+  local visible_at = redis.call("ZSCORE", queue.inflight, id)
+  local delivery, generation = receipts[first + delivery_offset], receipts[first + generation_offset]
+  local code = Receipt.check(queue, id, delivered, visible_at, delivery, generation, current_generation)
+  codes[#codes + 1] = code
+  if code ~= OK then
+    return 0
+  end
+  redis.call("ZREM", queue.inflight, id)
+  if not ends_jobs then
+    redis.call("HDEL", queue.messages, id, field, Record.reserve_field .. id)
+  end
+  if end_acked then
+    end_acked(id, delivered, 1)
+  end
+  return 1
+end
+
 -- The most acks that share a command. A command gets at most 1000 arguments, and each message has three fields to delete.
 local acks_per_command = 250
 
--- The general path of Delivery.acknowledge. It works in chunks, because one command for many messages is cheaper than one each.
-local function acknowledge_many(queue, receipts, first, current_generation, codes, end_acked, ends_jobs)
-  local deletes_records = not ends_jobs
+-- Delivery.acknowledge for several messages. It works in chunks, because one command for many is cheaper than one each.
+function Delivery.acknowledge_many(queue, receipts, first, current_generation, codes, end_acked, ends_jobs)
   if end_acked then -- rare
     Memory.ignore_maxmemory(queue.messages)
   end
@@ -72,7 +104,7 @@ local function acknowledge_many(queue, receipts, first, current_generation, code
     if acked[1] then
       acked_count = acked_count + #acked
       redis.call("ZREM", queue.inflight, unpack(acked))
-      if deletes_records then
+      if not ends_jobs then
         redis.call("HDEL", queue.messages, unpack(fields))
       end
     end
@@ -81,40 +113,6 @@ local function acknowledge_many(queue, receipts, first, current_generation, code
     end
   end
   return acked_count
-end
-
--- Acknowledges each message that has a valid receipt in `receipts`, starting at position `first`. Appends a reply code for each
--- message to `codes`, and returns the number of acknowledged messages.
---
--- A queue with settings needs the callback `end_acked` from Delivery.ack_ender. The call may then stop early, and the remaining
--- messages get no code. It stops when the read budget is spent, or after jobs_at_once_max messages in a queue with jobs. In such
--- a queue `end_acked` deletes the records, because a finished job may have to be kept.
-function Delivery.acknowledge(queue, receipts, first, current_generation, codes, end_acked)
-  local ends_jobs = end_acked and queue.config.has_jobs
-  local has_one_receipt = #receipts - first + 1 == Delivery.stride
-  if not has_one_receipt then -- rare
-    return acknowledge_many(queue, receipts, first, current_generation, codes, end_acked, ends_jobs)
-  end
-  -- The fast path for a single message.
-  local deletes_records = not ends_jobs
-  local id = receipts[first]
-  local field = Record.delivery_field .. id
-  local delivered = redis.call("HGET", queue.messages, field)
-  local visible_at = redis.call("ZSCORE", queue.inflight, id)
-  local delivery, generation = receipts[first + delivery_offset], receipts[first + generation_offset]
-  local code = Receipt.check(queue, id, delivered, visible_at, delivery, generation, current_generation)
-  codes[#codes + 1] = code
-  if code ~= OK then
-    return 0
-  end
-  redis.call("ZREM", queue.inflight, id)
-  if deletes_records then
-    redis.call("HDEL", queue.messages, id, field, Record.reserve_field .. id)
-  end
-  if end_acked then
-    end_acked(id, delivered, 1)
-  end
-  return 1
 end
 
 -- Returns the callback with which Delivery.acknowledge ends one message. The callback takes the message's id, its delivery record
