@@ -41,7 +41,7 @@ INNER_TYPES = {
 LIMITS = {name for name in vars(limits) if name.isupper()}
 
 OTHER_WORDS = {
-    "task_stats",  # a benchmark
+    *("cold_start", "task_stats"),  # benchmarks
     # what Redis and redis-py call things
     *("REDISCLI_AUTH", "run_id", "master_replid", "used_memory", "evicted_keys"),
     *("CERT_NONE", "socket_timeout", "decode_responses"),
@@ -66,6 +66,7 @@ OTHER_WORDS = {
     "get_nowait",
     "do_acquire",  # a method of redis-py's lock
     "worker_threads",  # a module of Node
+    "nodejs_compat",  # a flag of Cloudflare Workers
     "extra_float_digits",  # a setting of PostgreSQL
     "sample_limit",  # a setting of Prometheus
     "simpul_server",  # the server's package
