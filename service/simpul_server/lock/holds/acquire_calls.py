@@ -83,7 +83,8 @@ class AcquireCalls:
         self._options = options
         self._is_reentrant = is_reentrant
         self._owner = encode_name("owner", request.owner)
-        self._attempt_id = system_calls.token().encode() if identity.fingerprint else b""
+        has_request_id = identity.fingerprint != b""
+        self._attempt_id = system_calls.token().encode() if has_request_id else b""
         """Identifies this attempt of a request that has a request id. A retry has another attempt id, so that rolling
         back one attempt does not revoke a grant that the other has received.
         """
@@ -176,8 +177,7 @@ class AcquireCalls:
         try:
             yield queued
         finally:
-            needs_withdrawal = queued.leave()
-            self.is_next_group_pending = needs_withdrawal
+            self.is_next_group_pending = queued.leave()  # True if the request may still have entries in Redis
 
     def may_skip_first_try(self) -> bool:
         """Whether the request may skip `lock.acquire` and join the wait queue directly, which saves a script call.
@@ -202,7 +202,8 @@ class AcquireCalls:
         Every request that waits, is re-entrant or takes several locks needs these ids. If a script's reply is lost,
         they let the node find the grant again, or roll it back.
         """
-        keep_ms = SESSION_MS  # how long Redis keeps the outcomes: as long as the wait queue entries of a dead node
+        # Redis must remember the request at least as long as its wait queue entries can outlive this node.
+        keep_ms = SESSION_MS
         if len(self.groups) > 1:
             keep_ms = round(self.request.timeout * 1000) + _KEPT_BEYOND_WAIT_MS
         has_request_id = self._identity.fingerprint != b""

@@ -1,8 +1,7 @@
 """The state machine of an acquire request, from its first attempt to its response.
 
 A request for one free lock tries once, and is done: `trying` -> `held`. If the lock is held, the request waits in the
-lock's wait queue in Redis: `trying` -> `waiting` -> `held`. After a timeout it tries a last time, and is then
-`refused`.
+lock's wait queue in Redis: `trying` -> `waiting` -> `held`. After a timeout, a last try decides.
 
 The other states are for a request with several locks. Those of one partition form a *group*, and one script call grants
 all of them or none. A single lock is a group of one. The request takes its groups one after the other:
