@@ -6,11 +6,12 @@ instead if the run has stored no step yet, so that every job advances, or if the
 
 from __future__ import annotations
 
+import threading
 from functools import partial
 
 from simpul.common.clock import steady_s
 from simpul.steps.activities import Activity
-from simpul.steps.effects import Wait
+from simpul.steps.effects import Wait, Waiters
 from simpul.steps.idleness import Idleness
 from simpul.steps.run import Run
 from simpul.steps.run_states import Phase, Status
@@ -27,6 +28,8 @@ class StepGate:
         self._has_advanced = False
         self._waiting: list[Activity] = []
         """The new steps, in call order. The first one decides, so that a large gather stays cheap."""
+        self._behind_first = Waiters()
+        self._lock = threading.RLock()  # the garbage collector may close an abandoned step
         self._overdue: list[Activity] = []
         """The steps for which the gate has waited in vain. They may depend on later ones."""
 
@@ -48,12 +51,18 @@ class StepGate:
         self._waiting.append(step)
         run.waiters.notify()
         try:
-            yield Wait(run.waiters, lambda: self._waiting[:1] == [step] or self._is_run_ending())
+            yield Wait(self._behind_first, lambda: self._waiting[:1] == [step] or self._must_continue())
             yield from self._requeue_when_idle(step)
         finally:
-            self._waiting.remove(step)
-            run.waiters.notify()
+            self._leave(step)
         yield from run.resume(step, even_if_unawaited=True)
+
+    def _leave(self, step: Activity) -> None:
+        with self._lock:
+            was_first = self._waiting[0] is step
+            self._waiting.remove(step)
+        if was_first:
+            self._behind_first.notify()
 
     def _requeue_when_idle(self, step: Activity) -> Flow[None]:
         """Returns if the job cannot be requeued now."""
