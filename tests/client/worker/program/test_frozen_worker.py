@@ -15,8 +15,9 @@ from tests.harness.support import DEADLINE_S, wait_until
 pytestmark = pytest.mark.slow
 
 PROGRAM = """
-from simpul.worker.pipeline import dispatcher
+from simpul.worker.pipeline import dispatcher, leases
 
+leases.CONFIRM_TIMEOUT_S = 60
 sp = (AsyncSimpul if os.environ.get("ASYNC") else Simpul)(timeout=60)
 topic = sp.topic(TOPIC, visibility=1)
 if os.environ.get("PREFETCH"):
@@ -104,7 +105,7 @@ def test_message_after_a_long_poll_runs_on_its_first_attempt(shop: Shop, proxy: 
 
 
 def test_job_runs_if_no_node_responds_to_the_extension(shop: Shop, proxy: WatchingProxy) -> None:
-    worker = frozen_with_a_message(shop, proxy)
+    worker = frozen_with_a_message(shop, proxy, f"{PROGRAM}leases.CONFIRM_TIMEOUT_S = 0.1")
     finish_elsewhere(shop, 1)
     proxy.loses_extensions = True
     worker.send_signal(signal.SIGCONT)
