@@ -75,6 +75,7 @@ def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str,
         "bulk-worker.mjs",
         "burst.mjs",
         "time-budget.mjs",
+        "frozen-worker.mjs",
         "task-reports.mjs",
     ],
 )

@@ -44,7 +44,10 @@ export class DeliveryBuffer {
 
   /** Each runs again alone, before any other. */
   addReruns(deliveries: Delivery[]): void {
-    for (const delivery of deliveries) delivery.isRerun = true;
+    for (const delivery of deliveries) {
+      delivery.isRerun = true;
+      delivery.hasStarted = false;
+    }
     this.deliveries.unshift(...deliveries);
   }
 }
