@@ -34,6 +34,7 @@ def test_unwritable_output_is_reported_in_one_line_and_loses_no_message(
     topic = sp.topic(name())
     topic.publish_many([1, 2])
     env = os.environ | {"SIMPUL_URL": urls[0], "NAME": topic.name}
+    env.pop("PYTHONUNBUFFERED", None)  # it hides a failed flush at the exit
     done = subprocess.run(
         ["sh", "-c", f"{PROGRAM} {line}"], env=env, capture_output=True, text=True, timeout=DEADLINE_S, check=False
     )

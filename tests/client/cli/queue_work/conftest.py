@@ -15,6 +15,7 @@ def work(
     sp: Simpul, urls: list[str], name: Callable[[], str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> Iterator[Work]:
     monkeypatch.setenv("SIMPUL_URL", ",".join(urls))
+    monkeypatch.delenv("PYTHONUNBUFFERED", raising=False)  # it hides a failed flush at the exit
     monkeypatch.chdir(tmp_path)
     topic = sp.topic(name())
     topic.configure(max_deliveries=1, keep=600)
