@@ -16,17 +16,18 @@ local PlainConsume = {}
 -- Pops the id of the oldest ready message. Returns nothing if the consume needs another path. Otherwise returns the time as
 -- Clock.now_digits does, the end of the visibility timeout, and the id, which is false if no message is ready.
 function PlainConsume.pop(due, ready, visibility_ms, special)
-  local due_at = redis.call("ZSCORE", due, ready)
-  if not due_at or due_at == "inf" then
+  local due_score = redis.call("ZSCORE", due, ready)
+  if not due_score or due_score == "inf" then
     return -- the topic has no due time yet, and the general path sets one
   end
   local now_ms, us = Clock.now_digits()
-  local ends_at = now_ms + visibility_ms
+  local due_at, ends_at = due_score + 0, now_ms + visibility_ms -- arithmetic converts a string without a call of tonumber
   -- The due time must be in the future, so that no work is due now. It must also be no later than this delivery's timeout, so
-  -- that it needs no update. The times are strings, which subtraction converts without a call of tonumber.
-  local may_pop = due_at - now_ms > 0 and due_at - ends_at <= 0
+  -- that it needs no update.
+  local may_pop = due_at > now_ms + 0 and due_at <= ends_at
   if may_pop and special then -- rare
-    may_pop = WaitingConsumers.may_take_head(special.waiting_consumers, special.urgent, special.removed, special.consumer_id, now_ms)
+    may_pop =
+      WaitingConsumers.may_take_head(special.waiting_consumers, special.urgent, special.removed, special.consumer_id, now_ms)
   end
   if may_pop then
     return now_ms, us, ends_at, redis.call("LPOP", ready)
