@@ -12,7 +12,7 @@ import sys
 import threading
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 
 from tests.harness.support import ROOT, wait_until
@@ -35,7 +35,7 @@ class Program:
         print(json.dumps(order), file=self.process.stdin, flush=True)
 
     def expect(self, event: str):
-        wait_until(lambda: self.events[event], f"{self.process.args[-1].name} to report {event}")
+        wait_until(lambda: self.events[event], f"{self.process.args[-1]} to report {event}")
         return self.events[event].pop(0)
 
     def do(self, order: str, *arguments: object):
@@ -47,11 +47,15 @@ class Program:
             self.events[event].append(value)
 
 
+def program(language: str, urls: Sequence[str]) -> AbstractContextManager[Program]:
+    return started(COMMANDS[language], SIMPUL_URL=",".join(urls))
+
+
 @contextmanager
-def program(language: str, urls: Sequence[str]) -> Iterator[Program]:
-    env = {**os.environ, "PYTHONPATH": str(ROOT), "SIMPUL_URL": ",".join(urls)}
+def started(command: Sequence[str | Path], **variables: str) -> Iterator[Program]:
+    env = {**os.environ, "PYTHONPATH": str(ROOT), **variables}
     pipe = subprocess.PIPE
-    with subprocess.Popen(COMMANDS[language], env=env, stdin=pipe, stdout=pipe, text=True) as process:
+    with subprocess.Popen(command, env=env, stdin=pipe, stdout=pipe, text=True) as process:
         running = Program(process)
         listening = threading.Thread(target=running.listen)
         listening.start()

@@ -132,15 +132,3 @@ for (const [path, expected] of [
     assert.equal(connect.mock.callCount(), expected);
   });
 }
-
-test("a client may leave the one node that it was given, but not a load balancer", (t) => {
-  const { Nodes } = internals("transport/nodes");
-  t.mock.method(Math, "random", () => 0);
-  const choiceAfterRefresh = (given) => {
-    const nodes = new Nodes([given], console);
-    nodes.adopt(given, [{ url: "http://near" }, { url: "http://far" }]);
-    return nodes.choose();
-  };
-  assert.equal(choiceAfterRefresh("http://near"), "http://far");
-  assert.equal(choiceAfterRefresh("http://balancer"), "http://balancer");
-});

@@ -373,9 +373,9 @@ def _page(*nodes: tuple[str, bool | None]) -> bytes:
 
 def test_a_client_follows_the_nodes_that_there_are() -> None:
     nodes = Nodes(["http://n1"])
-    nodes.follow("http://n1", _page(("http://n1", True), ("http://n2", None), ("http://n3", False)))
+    nodes.adopt("http://n1", _page(("http://n1", True), ("http://n2", None), ("http://n3", False)))
     assert nodes.urls == ("http://n1", "http://n2"), "n3 is silent"
-    nodes.follow("http://n2", _page(("http://n2", True)))
+    nodes.adopt("http://n2", _page(("http://n2", True)))
     assert nodes.choose() == "http://n2"
     nodes.all_failed("No node answers.", steady_s())
     assert nodes.urls == ("http://n2", "http://n1"), "those that were named are tried again"
@@ -383,20 +383,9 @@ def test_a_client_follows_the_nodes_that_there_are() -> None:
 
 def test_nodes_behind_a_load_balancer_and_earlier_releases_are_not_followed() -> None:
     nodes = Nodes(["http://balancer"])
-    nodes.follow("http://balancer", _page(("http://n1", True), ("http://n2", True)))
-    nodes.follow("http://balancer", b'{"status":404}')
+    nodes.adopt("http://balancer", _page(("http://n1", True), ("http://n2", True)))
+    nodes.adopt("http://balancer", b'{"status":404}')
     assert nodes.urls == ("http://balancer",)
-
-
-def test_clients_move_to_new_nodes_until_all_have_equal_shares() -> None:
-    moved = 0
-    for _ in range(1000):
-        nodes = Nodes(["http://n1"])
-        nodes.follow(
-            "http://n1", _page(("http://n1", True), ("http://n2", True), ("http://n3", True), ("http://n4", True))
-        )
-        moved += nodes.choose() != "http://n1"
-    assert 650 < moved < 850
 
 
 def test_nodes_are_listed_once_in_a_while(monkeypatch: pytest.MonkeyPatch) -> None:

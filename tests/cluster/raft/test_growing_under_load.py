@@ -3,11 +3,12 @@ gets a new address."""
 
 from __future__ import annotations
 
-import random
+import itertools
 import threading
 import time
 from collections import Counter
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from simpul import LockHeld, Simpul
@@ -116,9 +117,9 @@ def _promote(by: NodeProcess, node: NodeProcess, **fields: str) -> None:
 def test_no_request_fails_while_nodes_come_and_go(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 0.5)
     monkeypatch.setattr("simpul.transport.nodes.REFRESH_EVERY_S", 0.5)
-    always_moves = random.Random()
-    always_moves.random = lambda: 0.0  # by chance, all clients could stay on the first node
-    monkeypatch.setattr("simpul.transport.nodes.random", always_moves)
+    # Each client prefers the node that it has learned last. By chance, all could stay on the first node.
+    falling_ranks = SimpleNamespace(random=itertools.count(0, -1).__next__)
+    monkeypatch.setattr("simpul.transport.node_order.random", falling_ranks)
     with redis_server(tmp_path / "redis") as redis, growing(tmp_path, redis.url) as cluster:
         first = cluster.add()
         with Load(first.url) as load:
@@ -127,8 +128,6 @@ def test_no_request_fails_while_nodes_come_and_go(tmp_path: Path, monkeypatch: p
             _promote(first, third)
             more = _add(cluster, first, 4)
             wait_until(lambda: load.knows(cluster.nodes), "clients to know all nodes")
-            # A client moves only to a node that is new to it, and may return if that node is not ready yet.
-            load.add_client()
             wait_until(lambda: load.used - {first.url}, "clients to use other nodes")
             kill(second)
             _promote(first, more[0], in_place_of=second.url)

@@ -12,7 +12,7 @@ from simpul.common import clock, owner
 from simpul.lock import hold
 from simpul.lock import owner as lock_owner
 from simpul.queue import message
-from simpul.transport import nodes, request_id, retry_policy
+from simpul.transport import node_order, request_id, retry_policy
 from simpul.worker import crew
 
 from tests.simulator.patches import replace
@@ -33,7 +33,7 @@ def library(urls: list[str], local_cache: int = 0) -> AsyncSimpul:
     for timed in (connections, wire):
         replace(timed, "monotonic", steady_s)
     replace(aiohappyeyeballs, "start_connection", _start_connection)
-    for module in (retry_policy, hold, message, nodes):
+    for module in (retry_policy, hold, message, node_order):
         replace(module, "random", machine.rng)
     for module in (request_id, lock_owner):
         replace(module, "urandom", _ids.randbytes)

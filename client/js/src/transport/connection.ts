@@ -43,6 +43,8 @@ export interface Connection {
   /** Sends a POST, or a GET if the body is empty. */
   send(path: string, headers: RequestHeaders, body: string, listener: ResponseListener): void;
   /** The listener is not called afterwards. */
+  /** Lets the process exit during the current request, and during a TLS handshake before it. */
+  unref?(): void;
   destroy(): void;
 }
 
@@ -99,6 +101,10 @@ export class SocketConnection implements Connection {
     for (const name in headers) head += `${name}: ${headers[name]}\r\n`;
     this.#unsent = body ? `POST ${head}content-length: ${Buffer.byteLength(body)}\r\n\r\n${body}` : `GET ${head}\r\n`;
     if (this.#isConnected) this.#flush();
+  }
+
+  unref(): void {
+    this.#socket.unref();
   }
 
   destroy(): void {
