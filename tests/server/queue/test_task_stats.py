@@ -114,6 +114,25 @@ async def test_task_is_failing_while_most_attempts_fail(
     assert (await direct_node.ask("/tasks/failing"))["more"]
 
 
+@pytest.mark.parametrize(
+    ("done", "failed", "timed_runs", "is_failing"),
+    [
+        pytest.param(0, 27, [100, 59], False, id="mostly suspended"),
+        pytest.param(0, 27, [27, 27], False, id="half of the runs"),
+        pytest.param(0, 27, [27, 26], True, id="most runs"),
+        pytest.param(0, 27, [], True, id="no run times"),
+        pytest.param(30, 27, [5], False, id="run times of only some workers"),
+    ],
+)
+async def test_suspended_and_postponed_runs_count_against_a_failing_task(
+    direct_node: DirectNode, done: int, failed: int, timed_runs: list[int], is_failing: bool
+) -> None:
+    run_times = [{"mean_ms": 10**power, "count": count} for power, count in enumerate(timed_runs)]
+    runs = {"task": "ship", "done": done, "failed": failed, "run_times": run_times}
+    await direct_node.ask("/queue/heartbeat", **heartbeat(runs))
+    assert bool((await direct_node.ask("/tasks/failing"))["tasks"]) == is_failing
+
+
 def test_task_series_are_bounded_and_expire(monkeypatch: pytest.MonkeyPatch) -> None:
     found, now = counters.TaskCounters(), 0.0
     found.series_max = 1
