@@ -1,4 +1,4 @@
-"""The metrics of lost messages, pauses and blocked keys: which topics they show, and how many."""
+"""The metrics of lost messages, pauses, rates and blocked keys: which topics they show, and how many."""
 
 import asyncio
 from collections.abc import Callable
@@ -7,11 +7,12 @@ from typing import Any
 
 import pytest
 
-from simpul_server.queue.listing import lossy_topics
+from simpul_server.queue.listing import lossy_topics, unattended
 from simpul_server.queue.listing.own_topics import OwnTopics
 from simpul_server.queue.metrics import TopicMetrics
 from simpul_server.queue.publishing import pause_refusals
 from tests.harness.in_process.direct_node import DirectNode
+from tests.harness.support import eventually
 
 
 def metrics_of(node: DirectNode, series_max: int) -> TopicMetrics:
@@ -155,3 +156,60 @@ async def test_only_the_latest_refusals_by_a_pause_are_shown(
     await direct_node.ask("/queue/publish", topic="full", data=1)
     assert (await direct_node.refusal("/queue/publish", topic="full", data=1)).code == "topic_full"
     assert set(await scrape(metrics, "refused_by_pause")) == shown
+
+
+async def test_waiting_messages_are_shown_for_the_largest_topics(direct_node: DirectNode) -> None:
+    await direct_node.ask("/queue/publish", topic="keyed", messages=[{"key": "k", "data": 1}] * 4)
+    await direct_node.ask("/queue/publish", topic="plain", messages=[{"data": 1}] * 3)
+    await direct_node.ask("/queue/publish", topic="small", messages=[{"key": "k", "data": 1}] * 2)
+    assert await scrape(metrics_of(direct_node, 2), "waiting_messages") == {"keyed": 3, "plain": 0}
+
+
+HOURLY = {"rate": 1, "per_ms": 3_600_000}
+
+
+@pytest.mark.parametrize("subscription", [None, "audit"])
+@pytest.mark.parametrize(
+    ("settings", "is_paused", "is_held"),
+    [
+        pytest.param(HOURLY, False, True, id="rate"),
+        pytest.param(HOURLY | {"concurrency": 2}, False, True, id="free slot"),
+        pytest.param(HOURLY | {"concurrency": 1}, False, False, id="no free slot"),
+        pytest.param({"concurrency": 1}, False, False, id="no rate"),
+        pytest.param(HOURLY, True, False, id="paused"),
+    ],
+)
+async def test_topic_is_held_by_rate_only_while_nothing_else_holds_its_backlog(
+    direct_node: DirectNode,
+    monkeypatch: pytest.MonkeyPatch,
+    *,
+    subscription: str | None,
+    settings: dict[str, int],
+    is_paused: bool,
+    is_held: bool,
+) -> None:
+    metrics, ask = metrics_of(direct_node, 5), partial(direct_node.ask, topic="t")
+    if subscription:
+        ask = partial(ask, subscription=subscription)
+        await ask("/queue/subscribe")
+    await ask("/queue/settings", **settings)
+    await direct_node.ask("/queue/publish", topic="t", messages=[{"data": 1}] * 3)
+    await ask("/queue/consume", visibility_ms=3_600_000)
+    await ask("/queue/pause", consume=is_paused)
+    with monkeypatch.context() as patch:
+        patch.setattr(unattended, "BACKLOG_AGE_MS", 0)
+        assert await scrape(metrics, "held_by_rate") == {}, "it has no idle consumer"
+
+    async def has_idle_consumer() -> bool:
+        return bool((await ask("/queue/{topic}"))["consumers"])
+
+    consumer = asyncio.create_task(ask("/queue/consume", wait_ms=60_000))
+    try:
+        await eventually(has_idle_consumer, "the consumer to wait")
+        assert await scrape(metrics, "held_by_rate") == {}, "its messages are young"
+        monkeypatch.setattr(unattended, "BACKLOG_AGE_MS", 0)
+        labels = f"t {subscription}" if subscription else "t"
+        assert await scrape(metrics, "held_by_rate") == ({labels: 1} if is_held else {})
+    finally:
+        consumer.cancel()
+        await asyncio.wait([consumer])
