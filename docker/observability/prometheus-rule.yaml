@@ -89,11 +89,20 @@ spec:
             summary: "{{ $labels.instance }} fails more than 1% of requests"
             page: docs/operate/runbook.md#simpulrequestsfail
         # A dead-letter topic whose deliveries are paused raises SimpulDeadLetters instead.
+        # A backlog that waits only for the topic's own rate may take a day, unless it grows: within five minutes, or, if
+        # its messages come in bursts, within an hour in which the topic has never caught up.
         - alert: SimpulTopicStuck
           expr: |-
             max by (topic, subscription) (last_over_time(simpul_topic_ready_age_seconds[2m])) > 300
             unless on (topic, subscription) (last_over_time(simpul_topic_moved_letters[2m])
               and on (topic, subscription) last_over_time(simpul_topic_paused{what="consume"}[2m]))
+            unless on (topic, subscription) (last_over_time(simpul_topic_held_by_rate[5m])
+              and last_over_time(simpul_topic_ready_age_seconds[2m]) < 86400
+              and delta(simpul_topic_messages[5m]) <= 0
+              unless on (topic, subscription) (
+                min by (topic, subscription) (min_over_time(simpul_topic_messages[5m]))
+                  > min by (topic, subscription) (min_over_time(simpul_topic_messages[5m] offset 55m))
+                and min by (topic, subscription) (min_over_time(simpul_topic_ready_age_seconds[1h])) > 300))
           for: 5m
           labels: { severity: page }
           annotations:
@@ -117,13 +126,24 @@ spec:
           annotations:
             summary: "{{ $labels.topic }} has no worker, and its messages expire or are dropped"
             page: docs/operate/runbook.md#simpultopiclosesmessages
-        # The series is absent while the job runs again. The window bridges that.
+        # A job keeps failing. Its series is absent while it runs again, and the window bridges that.
+        # Or a key falls behind: nine in ten messages wait, and their number has reached a new high in two successive
+        # quarters of an hour. A burst does that only once. If ready messages are old too, SimpulTopicStuck fires instead.
         - alert: SimpulKeyBlocked
-          expr: max by (topic, subscription) (max_over_time(simpul_topic_key_blocked_seconds[5m])) > 900
+          expr: |-
+            max by (topic, subscription) (max_over_time(simpul_topic_key_blocked_seconds[5m])) > 900
+            or (
+              max by (topic, subscription) (min_over_time(simpul_topic_waiting_messages[5m]))
+                > max by (topic, subscription) (max_over_time(simpul_topic_waiting_messages[1h] offset 15m))
+              and max by (topic, subscription) (min_over_time(simpul_topic_waiting_messages[5m] offset 15m))
+                > max by (topic, subscription) (max_over_time(simpul_topic_waiting_messages[1h] offset 30m))
+              and max by (topic, subscription) (
+                last_over_time(simpul_topic_waiting_messages[2m]) > 0.9 * last_over_time(simpul_topic_messages[2m])
+                and last_over_time(simpul_topic_ready_age_seconds[2m]) < 300))
           for: 10m
           labels: { severity: ticket }
           annotations:
-            summary: "A job of {{ $labels.topic }} keeps failing, and others wait for its ordering key"
+            summary: "Messages of {{ $labels.topic }} wait for an ordering key whose jobs keep failing or are too slow"
             page: docs/operate/runbook.md#simpulkeyblocked
         # Paused now and at 25 checks that span two hours, with a refusal in the last hour. `for` would miss a topic that
         # gets one publish a day.
@@ -167,6 +187,7 @@ spec:
             summary: "{{ $labels.topic }} has {{ $value }} dead letters"
             page: docs/operate/runbook.md#simpuldeadletters
         # A new series counts in full, because increase() misses the attempts with which it begins.
+        # Suspended and postponed runs have not failed, and show only in the run times. Workers need not report those.
         - alert: SimpulTaskFailing
           expr: |-
             (sum by (topic, subscription, task) (
@@ -175,14 +196,20 @@ spec:
             / sum by (topic, subscription, task) (
               (simpul_task_attempts_total unless last_over_time(simpul_task_attempts_total[1h] offset 15m))
               or increase(simpul_task_attempts_total[15m])) > 0.5
+            unless sum by (topic, subscription, task) (
+              (simpul_task_run_seconds_count unless last_over_time(simpul_task_run_seconds_count[1h] offset 15m))
+              or increase(simpul_task_run_seconds_count[15m]))
+            >= 2 * sum by (topic, subscription, task) (
+              (simpul_task_attempts_total{outcome="failed"} unless last_over_time(simpul_task_attempts_total[1h] offset 15m))
+              or increase(simpul_task_attempts_total{outcome="failed"}[15m]))
           for: 5m
           labels: { severity: ticket }
           annotations:
             summary: "{{ $labels.topic }} {{ $labels.task }}: {{ $value | humanizePercentage }} of the attempts fail"
             page: docs/operate/runbook.md#simpultaskfailing
-        # Leave out locks that are meant to be held for long, such as that of an elected leader: {lock!~"leader|.*-leader"}
+        # An elected leader is meant to hold its lock for long. Add other such locks to the matcher.
         - alert: SimpulLockBlocked
-          expr: max by (lock) (max_over_time(simpul_lock_blocked_seconds[5m])) > 300
+          expr: max by (lock) (max_over_time(simpul_lock_blocked_seconds{lock!~"leader|.*-leader"}[5m])) > 300
           labels: { severity: page }
           annotations:
             summary: "{{ $labels.lock }} has been held for {{ $value | humanizeDuration }}, and others wait for it"

@@ -112,6 +112,15 @@ def test_dead_letters_tile_adds_moved_letters_unless_a_worker_retries_them(tmp_p
     assert_result(tmp_path, "Dead letters", series, {"{}": 11})
 
 
+def test_share_of_failed_runs_counts_suspended_runs_and_needs_no_run_times(tmp_path: Path) -> None:
+    series = {}
+    for task, runs in (("durable", 10), ("untimed", 0)):
+        series[f'simpul_task_attempts_total{{task="{task}",outcome="failed"}}'] = "0+3x10"
+        series[f'simpul_task_attempts_total{{task="{task}",outcome="done"}}'] = "0+1x10"
+        series[f'simpul_task_run_seconds_count{{task="{task}"}}'] = f"0+{runs}x10"
+    assert_result(tmp_path, "Share of failed runs", series, {'{task="durable"}': 0.3, '{task="untimed"}': 0.75})
+
+
 @pytest.mark.parametrize(("endpoints", "shown"), [(9, [4, 5, 6, 7, 8]), (3, [1, 2])])
 def test_latency_panel_shows_the_five_busiest_endpoints_and_no_idle_one(
     tmp_path: Path, endpoints: int, shown: list[int]

@@ -12,31 +12,24 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 from contextlib import closing
 from functools import partial
 from pathlib import Path
-from typing import Any, NamedTuple
-from urllib.parse import quote
 
 import pytest
 import yaml
 
 from tests.harness.clients.task_stats import heartbeat
+from tests.harness.manual_pages import page
 from tests.harness.support import (
     ROOT,
     Answer,
     NodeProcess,
     RedisServer,
-    call,
-    founders,
-    free_port,
-    free_ports,
-    running,
     wait_until,
 )
 from tests.observability.alert_rules import ALERTS, FOLDER
+from tests.observability.prometheus_server import SOON_S, Watched, watched_cluster
 
 PANELS = json.loads((FOLDER / "dashboard.json").read_text())["panels"]
 QUERIES = [target["expr"] for panel in PANELS for target in panel.get("targets", ())]
-(POD_MONITOR,) = yaml.safe_load((FOLDER / "pod-monitor.yaml").read_text())["spec"]["podMetricsEndpoints"]
-SOON_S = 60.0
 IMPATIENT_NODE = (
     *(sys.executable, "-P", "-W", "error", "-c"),
     "from simpul_server import cli; from simpul_server.lock.deadlock import blocked_locks; "
@@ -44,28 +37,6 @@ IMPATIENT_NODE = (
     "node",
 )
 """A node that shows a blocked lock after two seconds. test_operators.py checks the real time."""
-
-
-class Prometheus(NamedTuple):
-    url: str
-
-    def get(self, path: str) -> Any:
-        answer = call(f"{self.url}/api/v1/{path}")
-        assert answer.status == 200, answer
-        return answer.json["data"]
-
-    def finds(self, query: str) -> bool:
-        expanded = query.replace("$__rate_interval", "1m").replace("$__range", "6h")
-        return bool(self.get(f"query?query={quote(expanded)}")["result"])
-
-    @property
-    def firing(self) -> set[str]:
-        return {one["labels"]["alertname"] for one in self.get("alerts")["alerts"] if one["state"] == "firing"}
-
-
-class Watched(NamedTuple):
-    nodes: list[NodeProcess]
-    prometheus: Prometheus
 
 
 def impatient(rules: str) -> str:
@@ -78,47 +49,9 @@ def impatient(rules: str) -> str:
 @pytest.fixture
 def watched(request: pytest.FixtureRequest, tmp_path: Path, server: RedisServer) -> Iterator[Watched]:
     """Its parameter is the command of the nodes."""
-    program = shutil.which("prometheus")
-    if program is None:
-        pytest.skip("no prometheus on this machine (Debian: apt-get install prometheus)")
-    port, ports = free_port(), free_ports(3)
-    nodes = founders(tmp_path, server.url)
-    for node, metrics_port in zip(nodes, ports, strict=True):
-        node.env["METRICS_PORT"] = str(metrics_port)
-        node.command = getattr(request, "param", node.command)
-    with running(nodes):
-        targets = [f"127.0.0.1:{one}" for one in ports]
-        # As the Prometheus Operator configures it: its own label, then the rules of the PodMonitor.
-        relabelings = [{"target_label": "endpoint", "replacement": "metrics"}, *POD_MONITOR["relabelings"]]
-        job = {"job_name": "simpul", "static_configs": [{"targets": targets}], "relabel_configs": relabelings}
-        settings = {
-            "global": {"scrape_interval": "1s", "scrape_timeout": "1s", "evaluation_interval": "500ms"},
-            "rule_files": ["alerts.yml"],
-            "scrape_configs": [job],
-        }
-        (tmp_path / "prometheus.yml").write_text(yaml.safe_dump(settings))
-        (tmp_path / "alerts.yml").write_text(impatient((FOLDER / "alerts.yml").read_text()))
-        options = (
-            f"--config.file={tmp_path / 'prometheus.yml'}",
-            f"--storage.tsdb.path={tmp_path / 'metrics'}",
-            f"--web.listen-address=127.0.0.1:{port}",
-            "--log.level=error",
-        )
-        process = subprocess.Popen([program, *options])
-        try:
-            prometheus = Prometheus(f"http://127.0.0.1:{port}")
-            wait_until(lambda: _scrapes(prometheus), "Prometheus to scrape all nodes", SOON_S)
-            yield Watched(nodes, prometheus)
-        finally:
-            process.terminate()
-            process.wait()
-
-
-def _scrapes(prometheus: Prometheus) -> bool:
-    try:
-        return call(f"{prometheus.url}/-/ready").status == 200 and prometheus.finds('sum(up{job="simpul"}) == 3')
-    except OSError:
-        return False
+    rules = impatient((FOLDER / "alerts.yml").read_text())
+    with watched_cluster(tmp_path, server, rules, getattr(request, "param", None)) as cluster:
+        yield cluster
 
 
 def use_everything(node: NodeProcess) -> None:
@@ -373,6 +306,50 @@ def test_failing_task_alert_follows_the_recent_share(tmp_path: Path, failed: str
     name = 'simpul_task_attempts_total{{topic="t",task="ship",outcome="{}",instance="{}"}}'.format
     series = {name("failed", "n1"): failed, name("done", "n2"): done}
     assert not difference(tmp_path, "SimpulTaskFailing", series, "40m", [{"topic": "t", "task": "ship"}] * fires)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("failed", "runs", "fires"),
+    [
+        pytest.param("_x130 27x30", "_x130 159x30", False, id="durable task in a new series"),
+        pytest.param("0+1x160", "0+2x160", False, id="half of the runs"),
+        pytest.param("0+2x160", "0+3x160", True, id="most runs"),
+        pytest.param("0+2x160", "0x160", True, id="no run times"),
+        pytest.param("0x70 0+2x90", "0+90x70 6300+2x90", True, id="after many suspended runs"),
+    ],
+)
+def test_failing_task_alert_counts_suspended_runs(tmp_path: Path, failed: str, runs: str, fires: bool) -> None:
+    series = {
+        'simpul_task_attempts_total{topic="t",task="ship",outcome="failed"}': failed,
+        'simpul_task_run_seconds_count{topic="t",task="ship"}': runs,
+        'simpul_task_run_seconds_count{topic="t",task="other"}': "0+100x160",
+    }
+    assert not difference(tmp_path, "SimpulTaskFailing", series, "40m", [{"topic": "t", "task": "ship"}] * fires)
+
+
+def test_blocked_lock_alert_leaves_out_leaders_and_the_locks_that_the_runbook_adds(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    alert = "SimpulLockBlocked"
+    leaders = re.findall(r'lock\("([^"]*leader[^"]*)"', (ROOT / "docs/guide/locks.md").read_text())
+    assert leaders
+    blocked = [{"lock": name} for name in ("leaderboard", "team-leader-report", "backup")]
+    names = [*leaders, "billing-leader", *(labels["lock"] for labels in blocked)]
+    series = {f'simpul_lock_blocked_seconds{{lock="{name}"}}': "301+15x9" for name in names}
+    assert not difference(tmp_path, alert, series, "1m", blocked)
+
+    (matcher,) = re.findall(r"`(\{lock!~.*?\})`", page("docs/operate/runbook.md").section(alert))
+    (rule,) = (rule for rule in ALERTS if rule["alert"] == alert)
+    monkeypatch.setitem(rule, "expr", re.sub(r"\{lock!~.*?\}", matcher, rule["expr"]))
+    assert not difference(tmp_path, alert, series, "1m", blocked[:-1])
+
+
+def test_example_configuration_scrapes_at_least_once_a_minute() -> None:
+    """test_alert_gaps.py runs the alerts at that interval. At a longer one, `rate(…[2m])` can lack its two samples."""
+    section = page("docs/operate/install.md").section("Prometheus")
+    (interval_s,) = re.findall(r"^ +scrape_interval: (\d+)s$", section, re.MULTILINE)
+    assert int(interval_s) <= 60
 
 
 def test_every_alert_leads_to_its_chapter() -> None:

@@ -1,9 +1,10 @@
-"""The alerts on lost messages, blocked keys, pauses and moved letters, with series that promtool generates.
+"""The alerts on lost messages, blocked keys, rates, pauses and moved letters, with series that promtool generates.
 
 A series has a value for every minute. test_topic_incidents.py has the twins that the nodes' metrics decide.
 """
 
 import re
+from collections import deque
 from pathlib import Path
 
 import pytest
@@ -68,6 +69,99 @@ def test_blocked_key_alert_fires_after_25_minutes_also_if_attempts_are_slow(tmp_
     assert_alerts(tmp_path, series, 60, expected, {BLOCKED})
 
 
+def keyed(topic: str, waiting: list[int], others: int = 1, ready_age_s: int = 0) -> dict[str, str]:
+    """A topic with these waiting messages, and `others` that are ready, delayed or in flight."""
+    return series_of(
+        topic,
+        waiting_messages=" ".join(map(str, waiting)),
+        messages=" ".join(str(count + others) for count in waiting),
+        ready_age_seconds=f"{ready_age_s}x{len(waiting) - 1}",
+    )
+
+
+def test_blocked_key_alert_fires_while_a_key_falls_behind(tmp_path: Path) -> None:
+    """Each topic is idle for 30 minutes first."""
+    idle, minutes = [0] * 30, range(90)
+    growing = idle + [30 * minute for minute in minutes]
+    series = {
+        **keyed("twice as fast", growing),
+        **keyed("bursts every 5 minutes", idle + [300 * (minute // 5 + 1) - 30 * minute for minute in minutes]),
+        **keyed("repaired", idle + [30 * min(minute, 90 - minute) for minute in minutes]),
+        **series_of("moves", waiting_messages="0x29 0+30x20 stale", messages="1x29 1+30x20 stale"),
+        **series_of("moves", ready_age_seconds="0x50 stale"),
+        **series_of("moves", "n2", waiting_messages="_x52 660+30x67", messages="_x52 661+30x67"),
+        **series_of("moves", "n2", ready_age_seconds="_x52 0x67"),
+        # The twins.
+        **keyed("one burst", idle + [5_000 - 30 * minute for minute in minutes]),
+        **keyed("import of 10 minutes", idle + [500 * min(minute, 10) - 30 * minute for minute in minutes]),
+        **keyed("long holder", idle + [20] * 90),
+        **keyed("holder of 25 minutes", idle + [5 * minute if minute <= 25 else 0 for minute in minutes]),
+        **keyed("keeps up", idle + [10 + minute * 7 % 20 for minute in minutes]),
+        **keyed("many keys at rush hour", growing, others=1_000),
+        **keyed("no worker", growing, ready_age_s=301),
+        **series_of("node of 0.16.0", messages="0+30x119", ready_age_seconds="0x119"),
+    }
+    lasting = firing(BLOCKED, "twice as fast", "bursts every 5 minutes", "moves")
+    incidents = lasting | firing(BLOCKED, "repaired")
+    expected = {"until 58m": set(), "65m": incidents, "90m": lasting, "until 119m": incidents}
+    assert_alerts(tmp_path, series, 60, expected, {BLOCKED})
+
+
+def test_stuck_alert_skips_a_backlog_that_shrinks_at_the_rate_of_its_topic(tmp_path: Path) -> None:
+    age, shrinking, held = "0+60x90", "100000-600x90", "_x5 1x85"
+    newsletter = {"ready_age_seconds": age, "messages": shrinking}
+    ends_at_20m = {"ready_age_seconds": age, "messages": "100000-600x19 88000x70", "held_by_rate": "_x5 1x14 stale"}
+    series = {
+        **series_of("rate too low", ready_age_seconds=age, messages="1000+600x90", held_by_rate=held),
+        **series_of("no rate, or node of 0.16.0", "n1", **newsletter),
+        **series_of("worker dies or pause begins", "n1", **ends_at_20m),
+        **series_of("a day old", ready_age_seconds="85200+60x90", messages=shrinking, held_by_rate="1x90"),
+        # The twins.
+        **series_of("newsletter", "n1", **newsletter, held_by_rate=held),
+        **series_of("worker is often busy", "n1", **newsletter, held_by_rate="_x5" + " 1 stale _ _" * 22),
+        **series_of("rate per hour", ready_age_seconds=age, messages="5000x59 4000x30", held_by_rate=held),
+        **series_of("moves", ready_age_seconds="0+60x20 stale", messages="100000-600x20 stale"),
+        **series_of("moves", held_by_rate="_x5 1x15 stale"),
+        **series_of("moves", "n2", ready_age_seconds="_x22 1320+60x68", messages="_x22 86800-600x68"),
+        **series_of("moves", "n2", held_by_rate="_x22 1x68"),
+    }
+    at_once = firing(STUCK, "rate too low", "no rate, or node of 0.16.0")
+    incidents = at_once | firing(STUCK, "worker dies or pause begins", "a day old")
+    assert_alerts(tmp_path, series, 60, {"11m": at_once, "30m": incidents, "until 90m": incidents}, {STUCK})
+
+
+def rate_limited(topic: str, published: dict[int, int]) -> dict[str, str]:
+    """Three hours of a topic that delivers 10 messages a minute. `published` has the new messages by minute."""
+    backlog = deque[int]()
+    depths, ages_s = [], []
+    for minute in range(181):
+        for _ in range(min(10, len(backlog))):
+            backlog.popleft()
+        backlog.extend([minute] * published.get(minute, 0))
+        depths.append(len(backlog))
+        ages_s.append(60 * (minute - backlog[0]) if backlog else 0)
+    return series_of(
+        topic,
+        messages=" ".join(map(str, depths)),
+        ready_age_seconds=" ".join(map(str, ages_s)),
+        held_by_rate=" ".join("1" if age_s >= 300 else "stale" for age_s in ages_s),
+    )
+
+
+def test_stuck_alert_fires_if_a_rate_is_too_low_for_messages_that_come_in_bursts(tmp_path: Path) -> None:
+    series = {
+        **rate_limited("every 15 minutes", dict.fromkeys(range(0, 181, 15), 300)),
+        **rate_limited("hourly", dict.fromkeys(range(0, 181, 60), 900)),
+        **rate_limited("every two hours", {0: 2_400, 120: 2_400}),
+        # The twins.
+        **rate_limited("hourly, done in time", {0: 400, 60: 500, 120: 590}),
+        **rate_limited("newsletter after an idle hour", {70: 5_000}),
+        **rate_limited("newsletter beside other mail", dict.fromkeys(range(181), 3) | {30: 5_000}),
+    }
+    incidents = firing(STUCK, "every 15 minutes", "hourly", "every two hours")
+    assert_alerts(tmp_path, series, 60, {"140m": incidents, "until 180m": incidents}, {STUCK})
+
+
 def test_paused_topic_alert_needs_two_hours_and_a_refusal(tmp_path: Path) -> None:
     """Another node than the owner refuses the messages. Each pause begins after three minutes."""
     lasting = "_x3 1x240"
@@ -107,7 +201,7 @@ def test_paused_dead_letter_topic_gets_a_ticket_instead_of_a_page(tmp_path: Path
     assert_alerts(tmp_path, series, 60, {"13m": alerts, "until 20m": alerts}, {STUCK, LETTERS})
 
 
-@pytest.mark.parametrize(("alert", "topic"), [(LOSES, "samples"), (PAUSED, "billing")])
+@pytest.mark.parametrize(("alert", "topic"), [(LOSES, "samples"), (PAUSED, "billing"), (STUCK, "reports")])
 def test_matcher_from_the_runbook_leaves_one_topic_out(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, alert: str, topic: str
 ) -> None:
@@ -115,5 +209,6 @@ def test_matcher_from_the_runbook_leaves_one_topic_out(
     (rule,) = (rule for rule in ALERTS if rule["alert"] == alert)
     monkeypatch.setitem(rule, "expr", rule["expr"].replace(metric, selector))
     values = {"dropped_total": "0+5x130", "attended": "0x130", "paused_publish": "1x130", "refused_by_pause": "1x130"}
+    values["ready_age_seconds"] = "0+60x130"
     series = series_of(topic, "n1", **values) | series_of("other", "n1", **values)
     assert_alerts(tmp_path, series, 60, {"until 130m": firing(alert, "other")}, {alert})

@@ -62,13 +62,23 @@ def test_remedy_for_a_blocked_key_lets_the_next_job_run(
     for _ in range(2):
         remedy(alert, "kick")
         fail()
-    assert "holder" in remedy(alert, "peek")
+    assert "holder" in remedy(alert, "--state delayed")
     assert "no such customer" in remedy(alert, "find")
     remedy(alert, words)
     if words == "max_deliveries":
         remedy(alert, "kick")
         fail()
     wait_until(lambda: node.ok("/queue/consume", topic=topic).get("id") == "next", "the next job of the key")
+
+
+def test_remedy_for_a_key_that_falls_behind_runs_its_jobs_at_once(
+    nodes: list[NodeProcess], topic: str, remedy: Remedy
+) -> None:
+    node, alert = nodes[0], "SimpulKeyBlocked"
+    node.ok("/queue/publish", topic=topic, messages=[{"key": "account-7", "data": 1}] * 9)
+    assert "account-7" in remedy(alert, "--state waiting")
+    remedy(alert, "key_concurrency")
+    wait_until(lambda: node.get(f"/queue/{topic}").json["ready"] == 4, "four jobs of the key to be ready")
 
 
 def test_paused_topic_is_listed_unscheduled_and_resumed(nodes: list[NodeProcess], topic: str, remedy: Remedy) -> None:
@@ -91,7 +101,7 @@ def test_letters_of_a_paused_dead_letter_topic_are_read_redriven_and_removed(
         node.ok("/queue/bury", topic=source, receipt=node.ok("/queue/consume", topic=source)["receipt"])
         wait_until(lambda: not node.get(f"/queue/{source}").json["dead"], "the move of the letter")
 
-    node.ok("/queue/pause", topic=topic, consume=True)
+    remedy("SimpulTopicWithoutWorker", "pause")
     node.ok("/queue/settings", topic=source, dead_letter_topic=topic)
     node.ok("/queue/publish", topic=source, data="invoice 7")
     bury()
