@@ -96,7 +96,7 @@ def test_unfinished_upgrade_is_shown_with_its_command(page: Page) -> None:
     upgrade = unfinished_upgrade([Installation("n1", "http://n1:8001", True, "new")], ["old"])
     with changed_response(page, "**/cluster", unfinished_upgrade=msgspec.to_builtins(upgrade)):
         expect(page.get_by_role("note").get_by_role("code")).to_have_text("simpul scripts activate")
-        expect(page.get_by_text("Locks, queues and caches work.")).to_be_visible()
+        expect(page.get_by_text("The nodes and Redis work.")).to_be_visible()
         page.get_by_role("link", name="Cluster", exact=True).click()
         expect(page.get_by_role("columnheader", name="Installed scripts")).to_be_visible()
         page.get_by_role("link", name="How to finish it").click()
@@ -270,7 +270,7 @@ def test_console_asks_for_an_api_key_when_the_node_needs_one(browser: Browser, t
         expect(page.get_by_role("alert").first).to_contain_text("needs an API key")
         page.get_by_label("API key").fill(str(Credential.root(secret)))
         page.get_by_role("button", name="Use", exact=True).click()
-        expect(page.get_by_text("Locks, queues and caches work.")).to_be_visible()
+        expect(page.get_by_text("The nodes and Redis work.")).to_be_visible()
         page.close()
 
 

@@ -149,3 +149,22 @@ def test_backlog_is_blamed_on_workers_only_if_they_acknowledge(
     with changed_response(page, "**/queues?sort=ready_age*", topics=[measured]):
         expect(stuck(page, "orders")).to_contain_text("has waited 42")
         assert cause in stuck(page, "orders").inner_text()
+
+
+def test_blocked_locks_come_first(page: Page) -> None:
+    expect(stuck(page, "invoices/2026")).to_be_visible()
+    expect(page.locator(".stuck li").first).to_contain_text("See the lock")
+
+
+def test_list_says_that_it_is_loading(page: Page) -> None:
+    section = page.locator("section").filter(has=page.get_by_role("heading", name="Stuck"))
+    expect(section).to_contain_text("nightly report")
+    page.route("**/locks/waits*", lambda _: None)  # no response
+    try:
+        page.reload()
+        expect(page.get_by_text("The nodes and Redis work.")).to_be_visible()
+        expect(section).to_contain_text("Loading…")
+    finally:
+        page.unroute_all(behavior="ignoreErrors")
+    expect(section).to_contain_text("nightly report")
+    expect(section).not_to_contain_text("Loading…")

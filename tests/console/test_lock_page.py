@@ -1,0 +1,37 @@
+"""The page of a lock."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.console.helpers import lock_waiter, open_page
+from tests.harness.support import NodeProcess, wait_until
+
+pytestmark = pytest.mark.slow
+
+HOLDER = "billing-worker-7d9f8c6b5-x2k4q.eu-west-1.compute.internal:48213:ThreadPoolExecutor-0_3:9f3c2a1b"
+WAITER = "f" * 200
+FITS_ITS_TABLE = """cell => {
+    const text = document.createRange();
+    text.selectNodeContents(cell);
+    const isCut = [...cell.querySelectorAll("*")].some((part) => part.scrollWidth > part.clientWidth);
+    return !isCut && text.getBoundingClientRect().right <= cell.closest(".scroll").getBoundingClientRect().right;
+}"""
+
+
+def test_long_owners_are_shown_whole_in_wide_and_narrow_windows(page: Page, node: NodeProcess) -> None:
+    def is_history_recorded() -> bool:
+        node.ok("/lock/acquire", resource="ledger", owner=HOLDER, ttl_ms=600_000)
+        node.ok("/lock/release", resource="ledger", owner=HOLDER)
+        return bool(node.get("/lock/ledger?history=1").json["history"]["events"])
+
+    node.ok("/cluster/settings", name="lock_history", value=1)
+    wait_until(is_history_recorded, "the setting to take effect")
+    node.ok("/lock/acquire", resource="ledger", owner=HOLDER, ttl_ms=600_000)
+    with lock_waiter(node, "ledger", WAITER, 299):
+        open_page(page, "locks", "ledger")
+        for width in (1200, 700, 360):
+            page.set_viewport_size({"width": width, "height": 800})
+            for table, owner in (("Holders", HOLDER), ("Wait queue", WAITER), ("History", HOLDER)):
+                cell = page.get_by_role("region", name=table).locator('[data-title="Owner"]').last
+                expect(cell).to_have_text(owner)
+                assert cell.evaluate(FITS_ITS_TABLE), (width, table)
