@@ -46,7 +46,7 @@ def test_raised_limits_end_the_loss_of_messages(nodes: list[NodeProcess], topic:
     assert (state["ready"], state["dropped"], state["settings"]["retention_ms"]) == (3, 0, 24 * HOUR_MS)
 
 
-@pytest.mark.parametrize("words", ["cancel", "max_deliveries", "key_hold"])
+@pytest.mark.parametrize("words", ["cancel", "max_deliveries", "orders key_hold"])
 def test_remedy_for_a_blocked_key_lets_the_next_job_run(
     nodes: list[NodeProcess], topic: str, remedy: Remedy, words: str
 ) -> None:
