@@ -41,7 +41,9 @@ def test_topics_are_counted_with_nodes_and_scripts_of_0_15_0(tmp_path: Path, ser
     with running([Release(COMMITS["0.15.0"], tmp_path).install(old_node)]):
         stage_incidents(old_node, "old-scripts")
     with running([node]):
-        assert not NEW_METRICS & metrics_of(node, "old-scripts")
+        with_old_scripts = metrics_of(node, "old-scripts")
+        assert not NEW_METRICS & with_old_scripts
+        assert "simpul_topic_waiting_messages" in with_old_scripts
         assert stage(node, shipped()).status == 200
         wait_until(lambda: activate(node, shipped()).status == 200, "the scripts to be loaded")
         wait_until(lambda: node.get("/scripts").json["version"] == shipped().version, "the scripts to be active")
