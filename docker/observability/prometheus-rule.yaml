@@ -46,7 +46,7 @@ spec:
           for: 5m
           labels: { severity: page }
           annotations:
-            summary: "Redis lacks the sentinels or replicas to survive the loss of its primary"
+            summary: "Writes would stop if the primary of Redis failed: sentinels or replicas are missing, or a node's password is refused"
             page: docs/operate/runbook.md#simpulnofailover
         - alert: SimpulReplicaSlow
           expr: max(avg_over_time(simpul_store_warning{kind="slow_replica"}[5m])) > 0.5
