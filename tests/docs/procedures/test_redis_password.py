@@ -1,4 +1,4 @@
-"""The manual's change of a password works after Redis has added a line `user default` to its configuration."""
+"""The manual's change of a password survives a restart, wherever Redis keeps its default user."""
 
 import re
 from pathlib import Path
@@ -23,6 +23,7 @@ ADD_NEW = block("redis.md", 'SETUSER default ">$NEW"')
 REMOVE_OLD = block("redis.md", "CONFIG SET requirepass")
 REMOVE_OLD_FROM_SENTINEL = block("redis.md", "SENTINEL FLUSHCONFIG")
 PRINT_USER = block("redis.md", "ACL LIST")
+PRINT_ACL_FILE = block("redis.md", "CONFIG GET aclfile")
 NO_TLS = {name: None for name in NO_TLS_OR_PASSWORD if name.startswith("tls-")}
 
 
@@ -33,9 +34,20 @@ def run_on(server: ConfiguredServer, terminal: Terminal, commands: str, password
 
 
 def edit_configuration(server: ConfiguredServer, terminal: Terminal) -> None:
+    """Step 4, with the `masterauth` of step 2."""
     user = run_on(server, terminal, PRINT_USER, NEW)
-    other_lines = re.sub(r"(?m)^(requirepass|masterauth|user default) .*\n", "", server.conf.read_text())
-    server.conf.write_text(f"{other_lines}requirepass {NEW}\nmasterauth {NEW}\n{user}")
+    _, *acl_file = run_on(server, terminal, PRINT_ACL_FILE, NEW).split()
+    for setting in ("requirepass", "masterauth"):
+        put_line(server.conf, setting, f"{setting} {NEW}\n")
+    if acl_file:
+        put_line(Path(*acl_file), "user default", user)
+    elif "user default" in server.conf.read_text():
+        put_line(server.conf, "user default", user)
+
+
+def put_line(file: Path, start: str, line: str) -> None:
+    """Adds a line in place of those that begin with `start`."""
+    file.write_text(re.sub(rf"(?m)^{start} .*\n", "", file.read_text()) + line)
 
 
 def accepted_passwords(server: ConfiguredServer, *passwords: str) -> list[str]:
@@ -89,6 +101,56 @@ def test_password_change_repairs_an_edit_of_requirepass_that_redis_ignored(
         assert accepted_passwords(server, old, NEW) == [NEW]
         with pytest.raises(redis.exceptions.NoPermissionError):
             ask(server, "FLUSHALL")
+
+
+DEFAULT_USER = "user default on >old-password ~* &* +@all\n"
+OTHER_USER = "user other on >other-password ~* +ping\n"
+SETUPS = {
+    "requirepass alone": ("requirepass old-password\n", None, "old-password"),
+    "line in redis.conf": (DEFAULT_USER, None, "old-password"),
+    "ACL file with the line": ("", OTHER_USER + DEFAULT_USER, "old-password"),
+    "ACL file without the line": ("", OTHER_USER, ""),
+}
+"""The lines of redis.conf, the ACL file, and the password that Redis accepts with them."""
+
+
+def configure(server: ConfiguredServer, lines: str, acl: str | None, password: str) -> None:
+    if acl is not None:
+        (acl_file := server.folder / "users.acl").write_text(acl)
+        lines += f"aclfile {acl_file}\n"
+    server.conf.write_text(server.conf.read_text() + lines)
+    use_password(server, password)
+    restart(server)
+
+
+@pytest.mark.parametrize("flavour", cases(FLAVOURS, in_ci=[FLAVOUR]))
+@pytest.mark.parametrize("setup", SETUPS)
+def test_password_change_survives_a_restart(tmp_path: Path, terminal: Terminal, flavour: str, setup: str) -> None:
+    lines, acl, old = SETUPS[setup]
+    with used_redis(tmp_path, flavour) as (server, _):
+        configure(server, lines, acl, old)
+        run_on(server, terminal, ADD_NEW, old)
+        run_on(server, terminal, REMOVE_OLD, old)
+        edit_configuration(server, terminal)
+        use_password(server, NEW)
+        restart(server)
+        assert accepted_passwords(server, "", old, NEW) == [NEW]
+        assert (b"other" in ask(server, "ACL", "USERS")) == (acl is not None)
+
+
+@pytest.mark.parametrize("flavour", cases(FLAVOURS, in_ci=[FLAVOUR]))
+def test_with_an_acl_file_requirepass_is_ignored_and_a_user_in_redis_conf_stops_the_start(
+    tmp_path: Path, flavour: str
+) -> None:
+    with used_redis(tmp_path, flavour) as (server, _):
+        configure(server, f"requirepass {NEW}\n", OTHER_USER, "")
+        assert accepted_passwords(server, "") == [""]
+
+        put_line(server.conf, "user default", DEFAULT_USER)
+        server.kill()
+        server.start(wait=False)
+        assert server.process.wait(DEADLINE_S) != 0
+        assert "ACL file" in server.log.read_text()
 
 
 @pytest.mark.release
