@@ -42,6 +42,7 @@ NAMES = (
     "search",
     "task_stats",
     "sizes",
+    "waiting",
     "latency",
     "stalls",
     "start",

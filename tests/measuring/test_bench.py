@@ -29,6 +29,7 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
         "features",
         "search",
         "sizes",
+        "waiting",
         "sleeps",
         "latency",
         "stalls",
