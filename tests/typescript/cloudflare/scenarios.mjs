@@ -1,5 +1,5 @@
 // A Cloudflare Worker. Each request runs the scenario that its path names, with the arguments in its body.
-import { currentJob, Simpul } from "simpul";
+import { currentJob, Reject, Simpul } from "simpul";
 
 const HANG_MS = 60_000;
 const warnings = [];
@@ -167,6 +167,17 @@ function tasksOf(client) {
       });
       await job.sleep("pause", 1);
       return attempt;
+    },
+    async throwInStep() {
+      await currentJob().step("charge", () => Promise.reject(new Error("the card is declined")));
+    },
+    async rejectInStep() {
+      await currentJob().step("charge", () => Promise.reject(new Reject("the card is declined")));
+    },
+    async forgetStep() {
+      const job = currentJob();
+      void job.step("charge", () => Promise.reject(new Error("the card is declined")));
+      await job.step("wait", () => sleep(50));
     },
   };
 }

@@ -162,3 +162,20 @@ def test_burst_worker_retries_a_failed_step_and_resumes_after_a_sleep(
 
         wait_until(has_finished, "the job")
         assert worker.run("result", topic=topic, id="job") == 2
+
+
+@pytest.mark.parametrize(("task", "attempts"), [("throwInStep", 2), ("rejectInStep", 1), ("forgetStep", 2)])
+def test_job_fails_with_the_error_of_its_step(task: str, attempts: int, node: NodeProcess, tmp_path: Path) -> None:
+    node.ok("/queue/settings", topic=task, max_deliveries=2, backoff_ms=1)
+    with workerd(tmp_path, SIMPUL_URL=node.url) as worker:
+        worker.run("enqueue", topic=task, task=task, args=[], id="job")
+
+        def has_ended() -> bool:
+            worker.run("burst", topic=task)
+            return node.ok("/queue/find", topic=task, id="job")["state"] in ("done", "dead")
+
+        wait_until(has_ended, "the job")
+        error = worker.run("result", topic=task, id="job")
+    assert error, "the job has succeeded"
+    assert f"after {attempts} attempt(s)" in error["message"]
+    assert "the card is declined" in error["message"]
