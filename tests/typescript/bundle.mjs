@@ -37,6 +37,10 @@ for (const [entry, file] of [
   });
 }
 
+test("the bundle runs in strict mode, like the unbundled build", () => {
+  assert.ok(!Object.hasOwn(imported.currentJob, "caller")); // only functions of sloppy mode have it
+});
+
 test("a mock can replace an export", (t) => {
   t.mock.method(require("simpul"), "currentJob", () => "mocked");
   assert.equal(require("simpul").currentJob(), "mocked");
