@@ -29,6 +29,7 @@ def worker(shared_worker: Workerd) -> Iterator[Workerd]:
     shared_worker.run("takeSubrequests")
     yield shared_worker
     assert shared_worker.run("warnings") == []
+    assert "console warning" not in shared_worker.log.read_text()
     assert "different request" not in shared_worker.log.read_text()
 
 

@@ -38,7 +38,7 @@ export class Fetcher {
     private readonly stopping: AbortSignal,
     private readonly health: Health,
   ) {
-    stopping.addEventListener("abort", () => after(LAST_RESPONSE_MS, () => this.abandoned.abort()).unref());
+    stopping.addEventListener("abort", () => void after(LAST_RESPONSE_MS, () => this.abandoned.abort()).unref());
   }
 
   /** Waits for up to `count` messages. Undefined after an error, which it logs. */
