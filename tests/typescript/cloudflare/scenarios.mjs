@@ -134,6 +134,10 @@ const scenarios = {
     void sp.rateLimit(key, { limit: 1, perMs: 1000 });
   },
 
+  rejectUnhandled() {
+    void Promise.reject(new Error("a mistake of the program"));
+  },
+
   async abandonProbe({ topic, id }) {
     void sp.job(topic, id).result();
     await until(() => subrequests.includes("/livez"));

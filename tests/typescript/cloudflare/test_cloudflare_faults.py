@@ -179,3 +179,15 @@ def test_job_fails_with_the_error_of_its_step(task: str, attempts: int, node: No
     assert error, "the job has succeeded"
     assert f"after {attempts} attempt(s)" in error["message"]
     assert "the card is declined" in error["message"]
+
+
+def test_unawaited_step_fails_its_job_after_an_unhandled_rejection_in_another_request(
+    node: NodeProcess, tmp_path: Path
+) -> None:
+    node.ok("/queue/settings", topic="forgotten", max_deliveries=1)
+    with workerd(tmp_path, SIMPUL_URL=node.url) as worker:
+        for job in ("before", "after"):
+            worker.run("enqueue", topic="forgotten", task="forgetStep", args=[], id=job)
+            worker.run("burst", topic="forgotten")
+            assert node.ok("/queue/find", topic="forgotten", id=job)["state"] == "dead", job
+            worker.run("rejectUnhandled")
