@@ -14,6 +14,7 @@ from simpul import AsyncSimpul, NoAnswer, Reject, Simpul, current_job
 from simpul.common import clock
 from simpul.steps.run import Run
 from simpul.worker import budget
+from simpul.worker.worker import running as running_workers
 
 from tests.client.worker.running import until
 from tests.harness.support import DEADLINE_S, free_port, wait_until
@@ -304,8 +305,7 @@ async def test_bulk_worker_requeues_the_messages_that_linger(asp, topic, end_bud
 
     await asp.topic(topic).publish_many([1, 2])
     running = asyncio.create_task(arun(asp))
-    with Simpul(asp._nodes.urls) as sp:
-        await until(lambda: sp.topic(topic).status().inflight == 2, "the fetch")
+    await until(lambda: any(worker.dispatcher.dispatched == 2 for worker in running_workers), "the linger")
     end_budget()
     await running
     assert (calls, (await asp.topic(topic).status()).ready) == ([], 2)
