@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import logging
-import math
 from collections.abc import Callable, Coroutine, Sequence
 from http import HTTPStatus
 from typing import Any, Literal
@@ -31,8 +30,8 @@ class Delivery(Attempt):
     """A late lease has run out, but an extension may still succeed. A node has refused to extend a lost one."""
     hidden_until = 0.0
     """Until when, by `steady_s`, other consumers do not get the message."""
-    may_wait_until = math.inf
-    """Until when, by `steady_s`, it may wait for a slot without another check of its lease."""
+    may_wait_until = 0.0
+    """Until when, by `steady_s`, it may start. `Leases` keeps moving this, unless the process is frozen."""
     began_at = 0.0
     """When its function was called, by `steady_s`."""
     run_s: float | None = None
@@ -47,8 +46,7 @@ class Delivery(Attempt):
         """
         if self.members:
             return all(member.may_start for member in self.members)
-        is_stale = steady_s() >= max(self.may_wait_until, self.hidden_until)
-        return not is_stale and not self.is_past_budget
+        return steady_s() < self.may_wait_until and not self.is_past_budget
 
     @property
     def is_extendable(self) -> bool:

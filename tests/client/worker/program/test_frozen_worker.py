@@ -94,6 +94,19 @@ def test_thawed_worker_drops_a_fetched_message_that_was_finished_elsewhere(shop:
     assert shop.ledger() == ["next"]
 
 
+def test_thawed_worker_drops_all_messages_of_a_fetch(shop: Shop, proxy: WatchingProxy) -> None:
+    worker = shop.start(PROGRAM, f"--url 127.0.0.1:{proxy.port} --concurrency 3")
+    assert proxy.is_polling.wait(DEADLINE_S)
+    worker.send_signal(signal.SIGSTOP)
+    shop.topic.publish_many(["frozen"] * 3)
+    wait_for_a_visibility_timeout(shop)
+    finish_elsewhere(shop, 3)
+    shop.topic.publish("next")
+    worker.send_signal(signal.SIGCONT)
+    shop.wait_for("next")
+    assert shop.ledger() == ["next"]
+
+
 def test_message_after_a_long_poll_runs_on_its_first_attempt(shop: Shop, proxy: WatchingProxy) -> None:
     shop.topic.configure(max_deliveries=1)
     shop.start(PROGRAM, f"--url 127.0.0.1:{proxy.port}")
