@@ -3,14 +3,16 @@
 import asyncio
 import json
 from collections.abc import Iterable
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
 import pytest
 from simpul import AsyncSimpul
 
-from tests.harness.nodes.edited_releases import active, release, scripts_of, upgrade
-from tests.harness.support import PATIENT, NodeProcess, redis_server, running, wait_until
+from tests.harness.network.proxy import FROM_CLIENT, FROM_TARGET, Proxy, ProxyThread
+from tests.harness.nodes.edited_releases import active, release, scripts_of, stage, switch_scripts, upgrade
+from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, eventually, redis_server, running, wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -78,3 +80,42 @@ async def test_edit_of_a_script_reaches_all_of_150_concurrent_calls(tmp_path: Pa
             await post_together(node, "/queue/ack", ({"receipt": delivery["receipt"]} for delivery in deliveries))
         audited = {name: redis.kept_client().scard(f"audit:{name}") for name in AUDITED}
     assert audited == dict.fromkeys(AUDITED, len(NAMES))
+
+
+async def test_combined_calls_run_once_if_they_or_their_responses_are_lost_during_an_activation(tmp_path: Path) -> None:
+    edited = release_with_audit(tmp_path / "edited")
+    names = NAMES[:8]
+    with redis_server(tmp_path / "redis") as redis, ExitStack() as stack:
+        node = NodeProcess(tmp_path, redis.url, METRICS_PORT="0", **PATIENT)
+        stack.enter_context(running([node]))
+        stack.callback((proxies := ProxyThread()).stop)
+        shipped_version = active(node)
+        upgrade(node, edited)
+        wait_until(lambda: stage(node, scripts_of(edited)).status == 200, "the set to be staged")
+
+        for lost in (FROM_TARGET, FROM_CLIENT):
+            proxy = Proxy(proxies, node.port)
+            async with AsyncSimpul(f"http://127.0.0.1:{proxy.port}", timeout=DEADLINE_S) as sp:
+
+                async def use_cache(prefix: str, sp: AsyncSimpul = sp) -> list[Any]:
+                    puts = [sp.put(prefix + name, 1) for name in names]
+                    return await asyncio.gather(*puts, *(sp.rate_limit(prefix, limit=9, per=600) for _ in names))
+
+                wait_for_offer(node)
+                await use_cache("offer")
+                proxy.mute(lost)
+                calls = asyncio.create_task(use_cache(lost))
+                if lost == FROM_TARGET:
+                    await eventually(
+                        lambda: len(redis.kept_client().keys(f"*{FROM_TARGET}*")) > len(names), "the calls"
+                    )
+                await asyncio.to_thread(switch_scripts, [node], "/scripts/activate", scripts_of(edited).version)
+                proxy.heal()
+                results = await calls
+
+            versions, verdicts = results[: len(names)], results[len(names) :]
+            assert versions == [node.ok("/cache/get", key=lost + name)["version"] for name in names]
+            assert sorted(verdict.remaining for verdict in verdicts) == list(range(1, 9))
+            switch_scripts([node], "/scripts/rollback", shipped_version)
+        audited_keys = [key.decode() for key in redis.kept_client().smembers("audit:put")]
+    assert sum(FROM_CLIENT in key for key in audited_keys) == len(names)

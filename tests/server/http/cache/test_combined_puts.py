@@ -73,6 +73,14 @@ def test_late_first_attempt_does_not_store_a_put_that_its_retry_left_out(combini
     assert (response["versions"][0], stored(combining_node, first, second)) == (0, [None, 2])
 
 
+def test_late_attempt_is_refused_after_one_whose_puts_were_all_cancelled(combining_node: LoopNode, name: Name) -> None:
+    puts, request_id = {name(): 1, name(): 2}, name()
+    for cancelled in ([0, 1], []):
+        response = combined(combining_node, puts, request_id=request_id, cancelled=cancelled).json
+        assert response.get("code") == "request_id_reused"
+    assert stored(combining_node, *puts) == [None, None]
+
+
 @pytest.mark.parametrize(
     ("others", "code"),
     [
