@@ -205,7 +205,7 @@ def jobs_keep_their_order_if_a_long_one_ends_during_the_requeue_of_those_behind_
     def delay_requeue_behind_long_job(data: bytes) -> bytes:
         if data.startswith(b"POST /queue/undeliver") and ["j", 1] in worker.events["began"]:
             is_sent.set()
-            may_arrive.wait(DEADLINE_S)
+            may_arrive.wait(0.2)  # a worker waits only a second for its requeue
         return data
 
     before, after = [f"before {number}" for number in range(100)], [f"after {number}" for number in range(300)]

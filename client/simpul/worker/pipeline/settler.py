@@ -18,6 +18,8 @@ from simpul.worker.pipeline.delivery import RETRY_PAUSE_S, Deliveries, Delivery
 
 LAST_ACK_S = 25.0
 """How many seconds a stopping program tries to settle its deliveries. Kubernetes kills it after 30 s."""
+_REQUEUE_WAIT_S = 1.0
+"""How long a requeue may delay fetches. One that takes longer costs the order, but does not stop the worker."""
 _SINGLE_ACKS_AT_ONCE = 16
 _RESULTS_BYTES_MAX = BODY_BYTES_MAX // 4
 _NOT_ACKNOWLEDGED = "handled messages of %s are not acknowledged yet"
@@ -31,7 +33,8 @@ class Settler:
         self._topic = deliveries.worker.topic
         self._acks: deque[Delivery] = deque()
         self._may_ack_alone = asyncio.Semaphore(_SINGLE_ACKS_AT_ONCE)
-        self.requeues_in_flight = 0
+        self.recent_requeues = 0
+        """How many requeues are in flight, and younger than `_REQUEUE_WAIT_S`."""
 
     def settle(self, delivery: Delivery, outcome: Outcome) -> None:
         """Schedules the ack or the nack of a delivery whose function has run."""
@@ -67,8 +70,14 @@ class Settler:
         """Requeues messages without counting this delivery, because nobody has tried to handle them."""
         self._deliveries.move(deliveries, "settling")
         for start in range(0, len(deliveries), CONSUME_BATCH_MAX):
-            self.requeues_in_flight += 1
-            self._deliveries.spawn(self._requeue(deliveries[start : start + CONSUME_BATCH_MAX]))
+            request = self._deliveries.spawn(self._requeue(deliveries[start : start + CONSUME_BATCH_MAX]))
+            self.recent_requeues += 1
+            self._deliveries.spawn(self._count_while_recent(request))
+
+    async def _count_while_recent(self, request: asyncio.Task[None]) -> None:
+        await asyncio.wait([request], timeout=_REQUEUE_WAIT_S)
+        self.recent_requeues -= 1
+        self._deliveries.changed.set()
 
     async def _requeue(self, batch: list[Delivery]) -> None:
         try:
@@ -77,7 +86,6 @@ class Settler:
         except SimpulError as error:
             self.warn_of_redelivery(len(batch), error)
         finally:
-            self.requeues_in_flight -= 1
             self._deliveries.end(batch)
 
     def warn_of_redelivery(self, count: int, reason: object) -> None:

@@ -37,7 +37,7 @@ async def _client_follows_virtual_time(monkeypatch: pytest.MonkeyPatch) -> None:
 class Backlog:
     """Stands in for the fetcher and the settler. It has endless messages, and releases `rate` in each `per_s`."""
 
-    requeues_in_flight = 0
+    recent_requeues = 0
 
     def __init__(self, *, rate: float = math.inf, per_s: float = 1, round_trip_s: float = LOOPBACK_S) -> None:
         self._rate, self._per_s, self._round_trip_s = rate, per_s, round_trip_s
