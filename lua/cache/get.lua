@@ -29,13 +29,14 @@ for at = FIRST.entry, #KEYS do
   local entry = found[at] -- `found` is in the order of KEYS
   local known_version = ARGV[FIRST.known + at - FIRST.entry]
   local sent, left_ms = CacheReply.no_value, CacheReply.no_lifetime
+  -- Most values are fresh for as long as they are stored. `version` is set only for those.
   local version = entry and Entry.version_if_never_stale(entry)
   if version == known_version then
     sent = CacheReply.unchanged
   elseif version then
     sent, left_ms = entry, redis.call("PTTL", KEYS[at])
   elseif entry then
-    -- An entry with marks, such as a value that stays stored when it is stale, counts only while it is fresh.
+    -- Any other entry counts only while it is fresh. For example, a put with stale_ms keeps its value beyond that.
     local fresh_left_ms = Entry.fresh_left_ms(entry, KEYS[at])
     if fresh_left_ms and Entry.version(entry) == known_version then
       sent = CacheReply.unchanged

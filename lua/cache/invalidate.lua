@@ -39,7 +39,8 @@ if ARGV.fill_token == "" then
     removed = removed + Entry.remove(KEYS[at], KEYS.versions, ARGV.channel)
   end
 else
-  -- The caller had a lease to compute the value, and gives up. Ending the lease lets another caller compute it.
+  -- The caller had a lease to compute the value, and gives up. Ending the lease lets another caller compute it,
+  -- so it must work even if Redis is full. The next call allows that, and does not change the key that it is given.
   Memory.ignore_maxmemory(KEYS.fence)
   if not FillLease.release(KEYS[FIRST.entry], ARGV.fill_token, KEYS.versions, ARGV.channel) then
     return { FILL_SUPERSEDED }

@@ -21,6 +21,7 @@ local CounterLoss = require("lib.counter_loss")
 local Fence = require("lib.fence")
 local Idempotency = require("lib.idempotency")
 
+-- `counter` is the last version that this partition has issued.
 local installed, counter = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.versions)
 if installed ~= ARGV.fence then
   return Fence.refusal(installed, ARGV.fence)
@@ -32,12 +33,13 @@ if ARGV.fingerprint ~= "" then
   end
 end
 if ARGV.if_version ~= "" then
-  local other_version = Entry.version_against(KEYS.entry, ARGV.if_version)
+  local other_version = Entry.version_against(KEYS.entry, ARGV.if_version) -- nil if the version matches
   if other_version then
     return { VERSION_MISMATCH, other_version }
   end
 end
 if CounterLoss.is_lost(counter, ARGV.fence) then
+  -- Redis has lost data. As after a lost fence, the node has the leader repair the partition, and then calls again.
   return { FENCE_MISSING }
 end
 if KeyIndex.are_names_kept(counter) then

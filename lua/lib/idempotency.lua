@@ -26,8 +26,8 @@ function Idempotency.find_outcome(outcome, fingerprint)
 end
 
 -- Stores `reply` for `keep_ms`, and returns it. Call this only if the request changed something, because a refused request should
--- be evaluated again when it is retried. `caller` is the optional third value of the outcome: the caller that received a grant,
--- or the time of an admission.
+-- be evaluated again when it is retried. `caller` is stored too, if given. For a lock, it identifies the attempt that received the
+-- grant. A rate limit passes a time in its place (see the end of this file).
 function Idempotency.keep_outcome(outcome, fingerprint, keep_ms, reply, caller)
   if fingerprint ~= "" then
     redis.call("SET", outcome, cmsgpack.pack({ fingerprint, reply, caller ~= "" and caller or nil }), "PX", keep_ms)

@@ -15,10 +15,7 @@ from simpul_server.api.operation import Operation, Services
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.error_registry import BodyNotJson
 from simpul_server.errors import SimpulError
-from simpul_server.http.body import (
-    FIELD_ERRORS,
-    LONG_BYTES,
-)
+from simpul_server.http.body import FIELD_ERRORS, LONG_BYTES
 from simpul_server.http.body_decoder import BodyDecoder
 from simpul_server.http.combining import CombiningHandler
 from simpul_server.http.compression import GZIP_BYTES_MIN, long_response
@@ -76,9 +73,9 @@ class OperationEndpoint(Endpoint):
             request = self._decoder.decode(body)
         except (BodyNotJson, *FIELD_ERRORS):
             request = await self._decoder.decode_leniently(head.headers, body)
-        if head.has_fields:
+        if head.has_fields:  # a header such as Idempotency-Key stands for a field of the request
             apply_field_headers(self._declared, head.headers, request)
-        # With these headers, the client says for how long it may retry. Redis keeps the request's result that long.
+        # The header Simpul-Request-Id-Ttl-Ms says for how long the client may retry. Redis keeps the reply that long.
         if head.request_id_ttl_ms is not None:
             REQUEST_ID_TTL_MS.set(self._parse_request_id_ttl(head.request_id_ttl_ms))
             if head.request_id_min_ttl_ms:
