@@ -21,7 +21,8 @@ function PlainRelease.one(hold, waiters, events, ended_holds, token, ttl_ms, nam
   if named_tokens ~= "" and named_tokens ~= token then
     return
   end
-  -- This path can notify waiting requests, but not if events are recorded, or if holds are guarded against eviction.
+  -- This path can notify waiting requests, but not if events are recorded, or if `ended_holds` exists, which guards holds against
+  -- eviction (see lock/lib/eviction_guard).
   if must_notify and redis.call("EXISTS", events, ended_holds) > 0 then
     return
   end
@@ -37,6 +38,7 @@ end
 -- Gives the first waiting request its turn at a lock that PlainRelease.one has freed. `lock` is a table of its Redis keys.
 function PlainRelease.pass_on(lock, fence, wake_channel)
   local counter = tonumber(redis.call("GET", lock.tokens) or nil) -- nil in a quarantine
+  -- A lower counter means that Redis has lost data.
   local may_grant = counter and counter > CounterLoss.first_count(fence)
   local has_given_turn = may_grant and PlainTurns.give(lock, Clock.now_ms(), wake_channel)
   if not has_given_turn then -- rare

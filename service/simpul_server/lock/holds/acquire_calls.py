@@ -85,8 +85,8 @@ class AcquireCalls:
         self._owner = encode_name("owner", request.owner)
         has_request_id = identity.fingerprint != b""
         self._attempt_id = system_calls.token().encode() if has_request_id else b""
-        """Identifies this attempt of a request that has a request id. A retry has another attempt id, so that rolling
-        back one attempt does not revoke a grant that the other has received.
+        """Identifies this attempt of a request that has a request id, from its client or from `assign_ids`. A retry has
+        another attempt id, so that rolling back one attempt does not revoke a grant that the other has received.
         """
         self._waiter = _NO_WAITER_ID
         """The request's id in the wait queues, set by `assign_ids`. A retry has the same id on every node."""
@@ -112,7 +112,7 @@ class AcquireCalls:
         """Ask for the next group once, without joining its wait queues."""
         locks, waiting = self.next_group, self._context.waiting
         self.is_next_group_pending = True
-        waiting.count_try(locks, 1)  # later requests on this node must not overtake this call
+        waiting.count_try(locks, 1)  # while this call is in flight, later requests on this node must not overtake it
         try:
             result = await self._call(ACQUIRE, locks)
             while result.reply.code == "lock_held" and await self._clear_dead_waiters(locks, result.reply):
@@ -161,7 +161,7 @@ class AcquireCalls:
                 WAIT, locks, waiter=waiter, session=waiting.session, session_ms=SESSION_MS, wait_ms=wait_ms
             )
 
-        # For the detection of deadlocks: the longest timeout marks a standby, as in a leader election.
+        # A request with the longest timeout expects a long wait, so the report of blocked locks ignores it.
         is_standby = self.request.timeout >= LOCK_WAIT_S_MAX
         queued = QueuedRequest(
             waiting,
@@ -326,9 +326,8 @@ class AcquireCalls:
         held_groups = len(self.grants)
         has_request_id = self._identity.fingerprint != b""
         if self.is_next_group_pending and has_request_id:
-            to_withdraw.append(
-                (self.next_group, [])
-            )  # its tokens are unknown, so the request id must assign_ids the grant
+            # The tokens of this group are unknown, so the script finds its grant by the request id.
+            to_withdraw.append((self.next_group, []))
         self.grants, self.is_next_group_pending = [], False
         run = self._context.waiting.withdrawals.run
         are_withdrawn = await asyncio.gather(
