@@ -46,7 +46,7 @@ function Delivery.acknowledge(queue, receipts, first, current_generation, codes,
     redis.call("HDEL", queue.messages, id, field, Record.reserve_field .. id)
   end
   if end_acked then
-    end_acked(id, delivered, 1)
+    end_acked(id, delivered, 1) -- 1 is the message's number in the call
   end
   return 1
 end

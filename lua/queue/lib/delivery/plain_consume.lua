@@ -1,6 +1,6 @@
 -- The fast path of queue.consume, which delivers one message of a topic without settings: PlainConsume.pop takes the oldest id, and
--- PlainConsume.deliver hides its message from other consumers. They are two functions so that polling an empty topic does not
--- define what a delivery needs. queue/lib/storage/record describes what is stored.
+-- PlainConsume.deliver hides its message from other consumers. Redis defines a function anew in each call of a script, so the
+-- split makes polling an empty topic cheaper. queue/lib/storage/record describes what is stored.
 --
 -- `special` is false for a plain list. A topic with empty settings may also have waiting consumers, and messages with attributes
 -- such as a priority (see queue/lib/storage/queue). For such a topic, it is a table with the Redis keys waiting_consumers, urgent
@@ -13,8 +13,8 @@ local Record = require("queue.lib.storage.record")
 
 local PlainConsume = {}
 
--- Pops the id of the oldest ready message. Returns nothing if the consume needs another path. Otherwise returns the time as
--- Clock.now_digits does, the end of the visibility timeout, and the id, which is false if no message is ready.
+-- Pops the id of the oldest ready message. Returns nothing if the consume needs another path. Otherwise returns the time in
+-- ms, the microseconds of its second, the end of the visibility timeout, and the id, which is false if no message is ready.
 function PlainConsume.pop(due, ready, visibility_ms, special)
   local due_score = redis.call("ZSCORE", due, ready)
   if not due_score or due_score == "inf" then
@@ -34,8 +34,8 @@ function PlainConsume.pop(due, ready, visibility_ms, special)
   end
 end
 
--- Records the delivery of a popped message, and returns the reply and the delivery's name. Returns nothing if the consume needs
--- another path.
+-- Records the delivery of a popped message, and returns the reply and the delivery's name, `attempt.time`. Returns nothing if the
+-- consume needs another path.
 function PlainConsume.deliver(ready, messages, inflight, id, consumer, fence, now_ms, us, ends_at, special)
   local delivery_field = Record.delivery_field .. id
   local stored = redis.call("HMGET", messages, id, delivery_field)
@@ -56,6 +56,7 @@ function PlainConsume.deliver(ready, messages, inflight, id, consumer, fence, no
   end
 
   local generation = string.match(fence, Fence.generation_pattern)
+  -- The 0 is expires_at: a message that can expire has left this path above.
   local delivery_record, delivery, attempt =
     Record.begin_delivery(previous_delivery, now_ms, us, consumer, generation, priority, 0, key)
   if special and special.consumer_id ~= "" then

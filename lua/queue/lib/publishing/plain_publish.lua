@@ -12,8 +12,8 @@ local Record = require("queue.lib.storage.record")
 
 local PlainPublish = {}
 
--- Stores one message, and returns 1, or 0 if its id is a duplicate. Returns nothing if the earlier message with that id may be a
--- dead letter, which only the general path can check.
+-- Stores one message, and returns 1, or Message.exists_unfinished, which is 0, if its id is a duplicate. Returns nothing if the
+-- earlier message with that id may be a dead letter, which only the general path can check.
 function PlainPublish.one(messages, ready, id, data, now_digits, reserves)
   local is_duplicate = redis.call("HSETNX", messages, id, Record.plain(now_digits, data)) == 0
   if is_duplicate then -- rare

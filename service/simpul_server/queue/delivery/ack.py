@@ -280,6 +280,7 @@ async def _ack_and_consume(
     consume_call = ConsumeCall(queues, _consume_request_of(request))
     topic = consume_call.topic
     is_single_delivery = request.receipts is None
+    # With `if_acked`, the script delivers nothing if the ack is refused.
     arguments = consume_call.arguments(if_acked=1 if is_single_delivery else b"")
     # Redis stores the reply for retries. If the call changes nothing, that is needed only before a wait. It is left out
     # even then if Redis is nearly full, because an ack is never refused for lack of memory.
