@@ -206,7 +206,8 @@ class Raft(FollowerRules):
         """Whether there is something to write: a term, a vote, entries, a snapshot, or a new commit index.
 
         The commit index is written because entries are applied only once it is on disk. In the log's variables,
-        "handed" means passed to storage, and "durable" means confirmed by it.
+        "handed" means passed to storage, and "durable" means confirmed by it. `storable_commit` is the commit index,
+        limited to the durable entries.
         """
         return self.has_unwritten() or self.log.handed_commit < self.log.storable_commit
 

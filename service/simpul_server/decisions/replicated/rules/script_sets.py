@@ -45,6 +45,7 @@ def activate(state: State, command: ActivateScripts, _: Place) -> Outcome:
     if stored is None:
         known = ", ".join(state.script_sets) or "none"
         return refused(ScriptSetUnknown(version=command.version, known=known))
+    # The two checks are skipped only for an upgrade that converts the data from MIGRATED_LAYOUT.
     if not _starts_migration(state, command, stored):
         if command.expected != state.script_set:
             return refused(ScriptSetMoved(active=state.script_set, expected=command.expected))
@@ -74,7 +75,7 @@ def stage(state: State, command: StageScripts, place: Place) -> Outcome:
 
 
 def _starts_migration(state: State, command: ActivateScripts, stored: StoredSet) -> bool:
-    """Whether this activation begins a migration. Its proposer cannot call the active set, and so expects none."""
+    """Whether this activation begins a migration. The leader cannot call the old set, and so expects none."""
     return command.expected == NO_SCRIPT_SET and needs_migration(state, stored.layout)
 
 
