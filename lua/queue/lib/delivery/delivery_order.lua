@@ -39,8 +39,8 @@ local function head_up_to(queue, priority, latest)
   return head
 end
 
--- Imported messages can have equal sort times, as can those that scripts up to 0.16.0 have delivered together. table.sort is not
--- stable, so their position in the call decides.
+-- Messages that scripts up to 0.16.0 have imported or delivered together have equal sort times. table.sort is not stable, so their
+-- position in the call decides.
 local function sorts_before(left, right)
   return left.sort_time < right.sort_time or (left.sort_time == right.sort_time and left.position < right.position)
 end
