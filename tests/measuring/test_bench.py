@@ -58,6 +58,8 @@ def test_each_measurement_prints_figures(name: str) -> None:
 def test_comparison_prints_every_row_or_names_a_missing_peer(name: str, tables: int, all_rows: int) -> None:
     ran = bench(name)
     assert ran.returncode == 0, ran.stdout + ran.stderr
+    if name == "cold_start" and "Skipped: ioredis is not installed" in ran.stdout:
+        pytest.skip("no ioredis in build/peers, and the measurement has no other peer")
     assert len(re.findall(r"---:\|\n\| [^|]+ \| -?[\d,.]+ \|", ran.stdout)) == tables
     rows = re.findall(r"^\| [^|]+ \| -?[\d,.]+ \|", ran.stdout, re.MULTILINE)
     assert len(rows) == all_rows or re.search(r"Left\sout:", ran.stdout)
