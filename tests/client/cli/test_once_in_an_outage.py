@@ -67,11 +67,13 @@ def test_period_is_recorded_after_an_outage_that_outlasts_the_timeout(
 ) -> None:
     lock = name()
     with recording(lock, outage, client_clock, ttl) as process:
+        process.terminate()  # a supervisor would kill the keeper if this ended the wait
         client_clock.advance(25)
         outage.wait_for_retry(process)
         outage.is_over = True
         errors = process.communicate(timeout=DEADLINE_S)[1]
     assert process.returncode == 0, errors
+    assert "SIGTERM" not in errors, "the command had ended before the signal"
     assert not runs_again(lock)
 
 

@@ -81,14 +81,15 @@ def _run_command(keeper: int, connection: socket.socket, command: tuple[str, ...
 
     watcher = process_group.start_thread_without_signals(watch_keeper)
     code = running.wait()
-    if code == 0 and options.once is not None and not running.stop_signal:
+    stop_signal = running.stop_signal  # a later one has not stopped the command
+    if code == 0 and options.once is not None and not stop_signal:
         # In an outage, the keeper needs up to a minute to record the period. It can do that alone.
         signal.signal(signal.SIGINT, signal.SIG_DFL)
     code = _finish(keeper, connection, code)
     watcher.join()
-    if code == 0 and options.once is not None and running.stop_signal:
+    if code == 0 and options.once is not None and stop_signal:
         report(
-            f"warning: {command[0]} exited with 0 after {signal.Signals(running.stop_signal).name}, so {options.once} "
+            f"warning: {command[0]} exited with 0 after {signal.Signals(stop_signal).name}, so {options.once} "
             "counts as done. A command that stops before its work is done must exit with another code, such as 143."
         )
     return code
