@@ -1,4 +1,4 @@
-"""Ends a command whose standard output cannot be written, because it is closed or its disk is full."""
+"""Handles a standard output or standard error that cannot be written, because it is closed or its disk is full."""
 
 from __future__ import annotations
 
@@ -30,11 +30,22 @@ def exit_for_output_error(error: OSError) -> NoReturn:
         with suppress(OSError):
             click.echo(f"simpul: the standard output cannot be written: {error.strerror}", err=True)
     if sys.stdout is not None:
-        discard_output(sys.stdout.fileno())
+        _discard_output(sys.stdout.fileno())
     sys.exit(1)
 
 
-def discard_output(descriptor: int) -> None:
+def drop_unwritable_errors() -> None:
+    """Call this before the exit, so that a standard error that is closed or full does not change the exit code."""
+    stream = sys.__stderr__
+    if stream is None or stream.closed:
+        return
+    try:
+        stream.flush()
+    except OSError:
+        _discard_output(stream.fileno())
+
+
+def _discard_output(descriptor: int) -> None:
     """Without this, Python tries to write a stream's buffer again at its exit, and then changes the exit code."""
     os.dup2(os.open(os.devnull, os.O_WRONLY), descriptor)
 
