@@ -61,7 +61,8 @@ def runs_again(lock: str) -> bool:
     return done.stdout == "again\n"
 
 
-@pytest.mark.parametrize("ttl", ["1h", "20s"], ids=["within the lease", "after the lease"])
+@pytest.mark.parametrize("ttl", ["20s", "1h"], ids=["after the lease", "within the lease"])
+@pytest.mark.first_cases(1)
 def test_period_is_recorded_after_an_outage_that_outlasts_the_timeout(
     name: Name, outage: Outage, client_clock: ClientClock, ttl: str
 ) -> None:

@@ -26,13 +26,14 @@ def run_line(line: str, url: str, name: str) -> subprocess.CompletedProcess[str]
     ("line", "cause"),
     [
         ("queue consume $NAME --max 2 > /dev/full", FULL),
+        ("queue export $NAME > /dev/full", FULL),
         ("queue consume $NAME --max 2 >&-", BAD),
         ("queue consume $NAME --json 1< /dev/null", BAD),
-        ("queue export $NAME > /dev/full", FULL),
         ("queue export $NAME >&-", BAD),
         ("status > /dev/full", FULL),
     ],
 )
+@pytest.mark.first_cases(2)
 def test_unwritable_output_is_reported_in_one_line_and_loses_no_message(
     sp: Simpul, urls: list[str], name: Callable[[], str], line: str, cause: str
 ) -> None:

@@ -12,7 +12,7 @@ from tests.client.cli.queue_work.shell_worker import UNTIL_FINISH, read_until
 from tests.harness.nodes.up_process import Up
 from tests.harness.support import DEADLINE_S
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 
 SCRIPT = f"""#!/bin/sh
 read -r name

@@ -54,6 +54,7 @@ def test_json_gives_the_whole_message_of_a_subscription(work: Work) -> None:
     assert done.stderr == b"", "the command's own options are no repeated options"
 
 
+@pytest.mark.release
 def test_script_without_shebang_runs_with_the_open_files_of_the_caller(work: Work) -> None:
     save_program("script", b"cat >&3\n")
     work.topic.publish_many([1, 2])
@@ -71,6 +72,7 @@ def test_concurrency_runs_commands_at_the_same_time_with_the_stored_visibility(w
     assert work.topic.status().finished == 3
 
 
+@pytest.mark.release
 def test_key_needs_only_the_scope_to_consume_except_for_a_burst(
     work: Work, nodes: list[NodeProcess], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -117,13 +119,8 @@ def test_dead_letter_has_the_exit_code_and_the_end_of_standard_error(work: Work)
     assert letters[next(iter(scripts))].traceback.endswith("99999\n100000\nno such customer")
 
 
-def test_standard_error_arrives_while_the_command_runs(work: Work) -> None:
-    work.topic.publish(1)
-    read_until(work.start(f"echo working >&2; {UNTIL_FINISH}").stderr, "working")
-
-
 @pytest.mark.parametrize("redirect", ["2> /dev/full", "2> >(true)"])
-@pytest.mark.first_cases(1)
+@pytest.mark.release
 def test_unwritable_standard_error_changes_no_outcome(work: Work, redirect: str) -> None:
     work.topic.publish_many([0, 3])
     assert work.burst("sh", "-c", 'seq 50000 >&2 && exit "$(cat)"', redirect=redirect).returncode == 0
@@ -139,7 +136,7 @@ def test_unwritable_standard_error_changes_no_outcome(work: Work, redirect: str)
         ("echo a b", 127, "To run a line in a shell: simpul queue work"),
     ],
 )
-@pytest.mark.first_cases(2)
+@pytest.mark.first_cases(1)
 def test_command_that_cannot_start_uses_no_attempt(work: Work, program: str, code: int, text: str) -> None:
     save_program("not-executable", b"true\n", 0o644)
     save_program("no-interpreter", b"#!/bin/sh\r\ntrue\r\n")
@@ -156,7 +153,8 @@ def test_missing_command_is_reported_before_a_message_arrives(work: Work) -> Non
     assert run("queue", "work", work.topic.name, "--", "missing").returncode == 127
 
 
-@pytest.mark.parametrize("redirect", [">&-", "> >(true)"])
+@pytest.mark.parametrize("redirect", ["> >(true)", ">&-"])
+@pytest.mark.first_cases(1)
 def test_no_command_starts_if_the_output_is_closed(work: Work, redirect: str) -> None:
     work.topic.publish_many([1, 2])
     line = f"exec {redirect}; wait $!; {PROGRAM} queue work {work.topic.name} touch started"

@@ -48,6 +48,7 @@ def test_processes_get_sigterm_and_sigkill_before_the_nack(work: Work, client_cl
     assert [error.partition(":")[0] for error in errors] == expected[cause]
 
 
+@pytest.mark.release
 def test_command_that_exits_with_0_at_its_time_limit_has_failed(work: Work, client_clock: ClientClock) -> None:
     work.topic.configure(visibility=3000)
     work.topic.publish(1)
@@ -67,11 +68,12 @@ def test_background_process_of_a_success_outlives_the_worker_and_keeps_its_stand
     assert worker.communicate(timeout=DEADLINE_S) == ("alive\n", "late\n")
 
 
-@pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM])
+@pytest.mark.first_cases(1)
 def test_first_signal_to_the_group_lets_the_command_finish(work: Work, number: int) -> None:
     work.topic.publish_many([1, 2])
-    worker = work.start(f"echo $$; {UNTIL_FINISH}", program=("setsid", PROGRAM))
-    pids(worker, 1)
+    worker = work.start(f"echo working >&2; {UNTIL_FINISH}", program=("setsid", PROGRAM))
+    read_until(worker.stderr, "working")  # the standard error arrives while the command runs
     os.killpg(worker.pid, number)
     read_until(worker.stderr, "finishing the running jobs")
     Path("finish").touch()
@@ -95,6 +97,7 @@ def test_stop_after_lets_the_command_finish_and_starts_no_other(work: Work, clie
     assert (work.topic.status().finished, work.take_ready()) == (1, [(2, 1)])
 
 
+@pytest.mark.release
 def test_ctrl_c_between_fork_and_exec_does_not_reach_the_command(work: Work) -> None:
     work.topic.publish(1)
     prelude = "os.register_at_fork(after_in_child=lambda: os.kill(os.getpid(), signal.SIGINT))"
@@ -108,13 +111,14 @@ def test_ctrl_c_between_fork_and_exec_does_not_reach_the_command(work: Work) -> 
 @pytest.mark.parametrize(
     ("numbers", "prelude"),
     [
-        ((signal.SIGINT, signal.SIGINT), ""),
         ((signal.SIGTERM, signal.SIGTERM), ""),
+        ((signal.SIGINT, signal.SIGINT), ""),
         ((signal.SIGKILL,), ""),
         ((signal.SIGKILL,), FROZEN),
     ],
-    ids=["second Ctrl-C", "second SIGTERM", "SIGKILL", "SIGKILL of a frozen program"],
+    ids=["second SIGTERM", "second Ctrl-C", "SIGKILL", "SIGKILL of a frozen program"],
 )
+@pytest.mark.first_cases(1)
 def test_commands_do_not_outlive_a_killed_worker(work: Work, numbers: tuple[int, ...], prelude: str) -> None:
     work.topic.publish_many([1, 2])
     worker = work.start(WITH_CHILDREN, "--concurrency=2", program=("setsid", *program_with(prelude)))
@@ -147,6 +151,7 @@ def test_command_that_has_only_just_started_does_not_outlive_a_killed_worker(wor
     wait_until_ended(pids(work.start(UNTIL_FINISH, program=program_with(die_after_start)), 1))
 
 
+@pytest.mark.release
 def test_worker_without_its_guardian_warns_and_continues(work: Work) -> None:
     worker = work.start("cat")
     read_until(worker.stderr, "waiting for messages")
@@ -158,6 +163,7 @@ def test_worker_without_its_guardian_warns_and_continues(work: Work) -> None:
     read_until(worker.stderr, "guardian process has ended")
 
 
+@pytest.mark.release
 def test_failure_counts_if_the_caller_ignores_sigchld(work: Work) -> None:
     work.topic.publish(1)
     worker = work.start("exit 3", "--burst", program=program_with("signal.signal(signal.SIGCHLD, signal.SIG_IGN)"))
@@ -165,6 +171,7 @@ def test_failure_counts_if_the_caller_ignores_sigchld(work: Work) -> None:
     assert work.topic.status().dead == 1
 
 
+@pytest.mark.release
 def test_pid_1_reaps_orphans_and_stops_on_sigterm(work: Work) -> None:
     unshare = ["unshare", "--map-root-user", "--pid", "--kill-child"]
     if not shutil.which("unshare") or subprocess.run([*unshare, "true"], check=False).returncode:
