@@ -56,10 +56,10 @@ def test_json_gives_the_whole_message_of_a_subscription(work: Work) -> None:
 
 @pytest.mark.release
 def test_script_without_shebang_runs_with_the_open_files_of_the_caller(work: Work) -> None:
-    save_program("script", b"cat >&3\n")
-    work.topic.publish_many([1, 2])
+    save_program("script", b"cat >&3; readlink /proc/$PPID/fd/2 >&3\n")
+    work.topic.publish(1)
     assert work.burst("./script", redirect="3> log <&- 2>&-").returncode == 0
-    assert Path("log").read_text() == "1\n2\n"
+    assert Path("log").read_text() == "1\n/dev/null\n", "a closed stream's number must not go to a connection"
 
 
 def test_concurrency_runs_commands_at_the_same_time_with_the_stored_visibility(work: Work) -> None:
