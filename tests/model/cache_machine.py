@@ -257,9 +257,9 @@ class CacheMachine(World):
         names = [name.decode() for name in self.run.keys_with_prefix(prefix)]
         assert set(matching) <= set(names)
         assert names == sorted(names)
+        assert all(name.startswith(prefix) for name in names)
         for at, name in enumerate(names, 1):
             assert [later.decode() for later in self.run.keys_with_prefix(prefix, name, 2)] == names[at : at + 2]
-        assert all(name.startswith(prefix) for name in names)
         up_to = self.last_version - 1 if before else self.run.counter()
         versions = {key: value.version if (value := self.there(key)) else 0 for key in matching}
         gone = [key for key, version in versions.items() if version <= up_to]
