@@ -4,6 +4,7 @@ import json
 import shutil
 import subprocess
 from pathlib import Path
+from typing import Any
 
 import pytest
 import yaml
@@ -16,7 +17,13 @@ ALERTS = [rule for group in RULES["groups"] for rule in group["rules"]]
 
 
 def assert_alerts(
-    folder: Path, series: dict[str, str], interval_s: int, expected: dict[str, set[tuple[str, str]]], names: set[str]
+    folder: Path,
+    series: dict[str, str],
+    interval_s: int,
+    expected: dict[str, set[tuple[str, str]]],
+    names: set[str],
+    *,
+    all_rules: list[dict[str, Any]] = ALERTS,
 ) -> None:
     """Run the rules of these `names` over `series`, which has a value for every `interval_s` seconds.
 
@@ -24,7 +31,7 @@ def assert_alerts(
     """
     if not shutil.which("promtool"):
         pytest.skip("no promtool on this machine (Debian: apt-get install prometheus)")
-    rules = [rule for rule in ALERTS if rule["alert"] in names]
+    rules = [rule for rule in all_rules if rule["alert"] in names]
     checks = []
     for time, alerts in expected.items():
         firing = 'ALERTS{alertstate="firing"}'

@@ -85,7 +85,8 @@ groups:
           page: docs/operate/runbook.md#simpulrequestsfail
       # A dead-letter topic whose deliveries are paused raises SimpulDeadLetters instead.
       # A backlog that waits only for the topic's own rate may take a day, unless it grows: within five minutes, or, if
-      # its messages come in bursts, within an hour in which the topic has never caught up.
+      # its messages come in bursts, within an hour in which the topic has never caught up. Nor may the topic lose
+      # messages, because a backlog that has reached its `max_length` or its retention has stopped growing.
       - alert: SimpulTopicStuck
         expr: |-
           max by (topic, subscription) (last_over_time(simpul_topic_ready_age_seconds{simpul_release="RELEASE"}[2m])) > 300
@@ -97,7 +98,9 @@ groups:
             unless on (topic, subscription) (
               min by (topic, subscription) (min_over_time(simpul_topic_messages{simpul_release="RELEASE"}[5m]))
                 > min by (topic, subscription) (min_over_time(simpul_topic_messages{simpul_release="RELEASE"}[5m] offset 55m))
-              and min by (topic, subscription) (min_over_time(simpul_topic_ready_age_seconds{simpul_release="RELEASE"}[1h])) > 300))
+              and min by (topic, subscription) (min_over_time(simpul_topic_ready_age_seconds{simpul_release="RELEASE"}[1h])) > 300
+              or increase(simpul_topic_expired_total{simpul_release="RELEASE"}[1h]) > 0
+              or increase(simpul_topic_dropped_total{simpul_release="RELEASE"}[1h]) > 0))
         for: 5m
         labels: { simpul_release: "RELEASE", severity: page }
         annotations:
