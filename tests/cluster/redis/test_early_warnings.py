@@ -114,6 +114,7 @@ def test_backlog_without_worker_is_warned_of_once_it_is_old(
         wait_until(lambda: details(node, "no_worker"), "the warning")
         assert re.findall(r"'(\w+)'", details(node, "no_worker")) == ["abandoned"]
         assert status_text(node).startswith("warning The topic 'abandoned' has a backlog (1 ready")
+        assert "If the topic only collects dead letters, pause its deliveries" in status_text(node)
         series = re.compile(rb'simpul_topic_without_worker\{.*topic="(\w+)"')
         wait_until(lambda: series.findall(node.get("/metrics").body) == [b"abandoned"], "the metric")
 
