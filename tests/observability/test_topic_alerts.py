@@ -15,7 +15,7 @@ from tests.observability.alert_rules import ALERTS, assert_alerts
 pytestmark = pytest.mark.slow
 
 LOSES, BLOCKED, PAUSED = "SimpulTopicLosesMessages", "SimpulKeyBlocked", "SimpulTopicPaused"
-STUCK, LETTERS = "SimpulTopicStuck", "SimpulDeadLetters"
+STUCK, LETTERS, NO_WORKER = "SimpulTopicStuck", "SimpulDeadLetters", "SimpulTopicWithoutWorker"
 
 
 def series_of(topic: str, instance: str = "n1", **values: str) -> dict[str, str]:
@@ -93,7 +93,7 @@ def test_blocked_key_alert_fires_while_a_key_falls_behind(tmp_path: Path) -> Non
         **series_of("moves", "n2", ready_age_seconds="_x52 0x67"),
         # The twins.
         **keyed("one burst", idle + [5_000 - 30 * minute for minute in minutes]),
-        **keyed("import of 10 minutes", idle + [500 * min(minute, 10) - 30 * minute for minute in minutes]),
+        **keyed("import of 15 minutes", idle + [500 * min(minute, 15) - 30 * minute for minute in minutes]),
         **keyed("long holder", idle + [20] * 90),
         **keyed("holder of 25 minutes", idle + [5 * minute if minute <= 25 else 0 for minute in minutes]),
         **keyed("keeps up", idle + [10 + minute * 7 % 20 for minute in minutes]),
@@ -201,7 +201,9 @@ def test_paused_dead_letter_topic_gets_a_ticket_instead_of_a_page(tmp_path: Path
     assert_alerts(tmp_path, series, 60, {"13m": alerts, "until 20m": alerts}, {STUCK, LETTERS})
 
 
-@pytest.mark.parametrize(("alert", "topic"), [(LOSES, "samples"), (PAUSED, "billing"), (STUCK, "reports")])
+@pytest.mark.parametrize(
+    ("alert", "topic"), [(LOSES, "samples"), (PAUSED, "billing"), (STUCK, "reports"), (NO_WORKER, "reports")]
+)
 def test_matcher_from_the_runbook_leaves_one_topic_out(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, alert: str, topic: str
 ) -> None:
@@ -209,6 +211,6 @@ def test_matcher_from_the_runbook_leaves_one_topic_out(
     (rule,) = (rule for rule in ALERTS if rule["alert"] == alert)
     monkeypatch.setitem(rule, "expr", rule["expr"].replace(metric, selector))
     values = {"dropped_total": "0+5x130", "attended": "0x130", "paused_publish": "1x130", "refused_by_pause": "1x130"}
-    values["ready_age_seconds"] = "0+60x130"
+    values |= {"ready_age_seconds": "0+60x130", "without_worker": "1x130"}
     series = series_of(topic, "n1", **values) | series_of("other", "n1", **values)
     assert_alerts(tmp_path, series, 60, {"until 130m": firing(alert, "other")}, {alert})
