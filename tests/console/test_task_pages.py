@@ -22,6 +22,7 @@ def test_failing_task_is_listed_and_leads_to_the_table_of_its_topic(page: Page, 
     rows = page.get_by_role("region", name="Tasks").locator("tbody tr")
     expect(rows.first.get_by_role("cell")).to_have_text([name, "25", "50 (67 %)", "1", "210 ms", "1.8 s"])
     expect(rows).to_have_count(3)
+    expect(page.get_by_text("The percentage leaves out suspended and postponed runs")).to_be_visible()
     rows.first.get_by_role("link", name="1", exact=True).click()
     expect(page.get_by_text(f"{name}(4711)")).to_be_visible()
     node.ok("/queue/purge", topic="shop", state="dead")

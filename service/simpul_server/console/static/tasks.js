@@ -51,5 +51,6 @@ export function Tasks({ about }) {
       ["95th percentile", (row) => runTime(row.p95_ms), true],
     ]} />`}
     ${value?.tasks.length > 0 && html`<p class="quiet">Runs that workers have reported since ${moment(value.since_ms)}. A task that kills its worker shows only by its dead letters.
+      The percentage leaves out suspended and postponed runs, so it can be high for a healthy durable task.
       ${!value.dead_is_exact && " Not all dead letters were examined."}</p>`}</section>`;
 }
