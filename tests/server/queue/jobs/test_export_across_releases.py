@@ -23,6 +23,8 @@ def released(monkeypatch: pytest.MonkeyPatch) -> ModuleType:
     require_commit(COMMITS["0.13.0"])
     path = f"{COMMITS['0.13.0']}:service/simpul_server/queue/admin/export.py"
     source = subprocess.run(["git", "show", path], cwd=ROOT, capture_output=True, check=True).stdout
+    # The module runs among this checkout's modules, in which these names have changed.
+    source = source.replace(b"rank=Rank.BEGINNING", b"priority=Rank.NEW_REQUEST").replace(b"Rank", b"CallPriority")
     module = ModuleType("released_export")
     monkeypatch.setitem(sys.modules, module.__name__, module)
     exec(compile(source, path, "exec"), vars(module))  # noqa: S102 - our own release
