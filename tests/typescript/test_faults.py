@@ -343,7 +343,10 @@ SCENARIOS = (
     a_stopped_worker_finishes_its_job_and_begins_no_other,
     a_job_that_fails_is_tried_again_after_a_pause_and_a_rejected_one_is_not,
     prefetched_jobs_are_requeued_behind_a_long_one_and_not_charged_an_attempt,
-    jobs_keep_their_order_if_a_long_one_ends_during_the_requeue_of_those_behind_it,
+    # It needs a machine that does not stall for a second.
+    pytest.param(
+        jobs_keep_their_order_if_a_long_one_ends_during_the_requeue_of_those_behind_it, marks=pytest.mark.release
+    ),
     a_last_attempt_that_waits_for_a_long_job_does_not_lapse,
     an_unknown_task_is_retried_within_max_deliveries,
     a_value_is_computed_if_it_is_too_large_or_no_node_responds,
