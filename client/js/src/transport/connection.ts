@@ -42,9 +42,9 @@ export interface Connection {
   readonly address: string | undefined;
   /** Sends a POST, or a GET if the body is empty. */
   send(path: string, headers: RequestHeaders, body: string, listener: ResponseListener): void;
-  /** The listener is not called afterwards. */
   /** Lets the process exit during the current request, and during a TLS handshake before it. */
   unref?(): void;
+  /** The listener is not called afterwards. */
   destroy(): void;
 }
 
