@@ -63,6 +63,11 @@ test("a client returns only after a 200", (t) => {
   assert.equal(refresh(nodes), first);
 });
 
+test("clients spread over new nodes whose proxies close /readyz", () => {
+  const used = (readiness) => new Set(range(100).map(() => refresh(new Nodes([URLS[0]], console), { readiness }))).size;
+  assert.deepEqual([401, 403, 404, 503].map(used), [3, 3, 3, 1]);
+});
+
 for (const fail of ["failed", "timedOut"]) {
   test(`a client stays if a request has ${fail} at the first node during the probe`, (t) => {
     const advance = movableClock(t);

@@ -72,6 +72,11 @@ def test_client_returns_only_after_a_200(advance, status: int) -> None:
     assert refresh(nodes) == first
 
 
+@pytest.mark.parametrize(("status", "used"), [(401, URLS), (403, URLS), (404, URLS), (503, URLS[:1])])
+def test_clients_spread_over_new_nodes_whose_proxies_close_readyz(status: int, used: list[str]) -> None:
+    assert {refresh(Nodes(URLS[:1]), readiness=status) for _ in range(100)} == set(used)
+
+
 @pytest.mark.parametrize("fail", [Nodes.failed, Nodes.timed_out])
 def test_client_stays_if_a_request_fails_at_the_first_node_during_the_probe(advance, fail) -> None:
     nodes = Nodes(URLS)
