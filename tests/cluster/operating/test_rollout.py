@@ -79,9 +79,10 @@ def test_nodes_of_different_releases_run_the_same_scripts_through_a_roll_out(
         assert re.search(rf"^{old}  active .* n1 n2 n3$", shown, re.MULTILINE), shown
         assert re.search(rf"^{new}  staged .* n1 n2 n3$", shown, re.MULTILINE), shown
         changed = simpul(newer, "scripts", "diff", *at).stdout.splitlines()
-        assert f"--- {old}/cache.put.lua" in changed
         assert f"+++ {new}/cache.put.lua" in changed
-        assert sum(line.startswith(("---", "+++")) for line in changed) == 2, "nothing else changed"
+        # The twin is marked as outdated, and nothing else has changed.
+        before = [line for line in changed if line.startswith("---")]
+        assert before == [f"--- {old}/cache.put.lua", f"--- {old}/cache.put_combined.lua"]
         assert [line for line in changed if line.startswith("+redis")] == [
             '+redis.call("INCRBY", KEYS[2], (ARGV[6] or "") == "" and 1 or (ARGV[6] or "") - 1)'
         ]
