@@ -5,17 +5,15 @@ from __future__ import annotations
 import ctypes
 import os
 import subprocess
-import sys
 import time
 from collections.abc import Mapping, Sequence
-from typing import IO
+from typing import IO, Any
 
 from simpul.cli.subprocesses.start import with_program_path
 from simpul.cli.subprocesses.windows_job import Job
 
-assert sys.platform == "win32"  # noqa: S101 - for mypy
-
 _CREATE_SUSPENDED = 0x4
+_CREATE_NEW_PROCESS_GROUP = 0x200
 _EXIT_TERMINATED = 1
 _POLL_S = 0.02
 
@@ -46,12 +44,12 @@ class Launcher:
             env={**os.environ, **variables},
             stdin=stdin,
             stderr=subprocess.PIPE,
-            creationflags=subprocess.CREATE_NEW_PROCESS_GROUP | _CREATE_SUSPENDED,  # a new group gets no Ctrl-C
+            creationflags=_CREATE_NEW_PROCESS_GROUP | _CREATE_SUSPENDED,  # a new group gets no Ctrl-C
         )
         handle = int(process._handle)  # type: ignore[attr-defined]
         try:
             job = Job(ctypes, handle)
-            _resume(handle)
+            _resume(ctypes, handle)
         except OSError:
             with process:
                 process.kill()
@@ -59,8 +57,8 @@ class Launcher:
         return RunningCommand(process, job)
 
 
-def _resume(process_handle: int) -> None:
-    """Popen closes the handle of the first thread, which ResumeThread would need."""
-    ntdll = ctypes.windll.ntdll
+def _resume(windows: Any, process_handle: int) -> None:
+    """Popen closes the handle of the first thread, which ResumeThread would need. `windows` is ctypes on Windows."""
+    ntdll = windows.windll.ntdll
     if status := ntdll.NtResumeProcess(ctypes.c_void_p(process_handle)):
-        raise ctypes.WinError(ntdll.RtlNtStatusToDosError(status))
+        raise windows.WinError(ntdll.RtlNtStatusToDosError(status))
