@@ -159,7 +159,7 @@ def test_settings_form_accepts_units_and_keeps_input_after_an_error(page: Page, 
     expect(page.get_by_role("img", name="Messages over time; now 1")).to_be_visible()
     page.get_by_role("button", name="Change settings").click()
     dialog = page.get_by_role("dialog")
-    assert dialog.locator("[name]").count() == len(before) - len(("paused_in", "paused_out"))
+    expect(dialog.locator("[name]")).to_have_count(len(before) - len(("paused_in", "paused_out")))
     for name, text in {"rate": "1 000", "per_ms": "1,5 min", "max_length": "", "keep_finished_ms": "soon"}.items():
         dialog.locator(f"[name={name}]").fill(text)
     dialog.get_by_role("button", name="Change settings").click()
