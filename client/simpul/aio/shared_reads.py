@@ -16,6 +16,7 @@ from simpul.api_types import GET_MANY_MAX, GetRequest
 from simpul.cache.cache_calls import Read
 from simpul.cache.reader import CacheReader
 from simpul.common.clock import steady_s
+from simpul.common.next_iteration import next_iteration
 from simpul.error import NoAnswer, SimpulError
 from simpul.transport import tracing
 from simpul.transport.call import Flow, Result
@@ -65,7 +66,7 @@ class SharedReads:
             # The first caller lets the other ready tasks run. If none joins, it needs no task and no future.
             first = self._groups[strong] = []
             try:
-                await asyncio.sleep(0)
+                await next_iteration()
             finally:
                 if not first:
                     del self._groups[strong]

@@ -10,6 +10,7 @@ from functools import partial
 from typing import Any, Generic, NamedTuple
 
 from simpul.common.clock import steady_s
+from simpul.common.next_iteration import next_iteration
 from simpul.common.own_threads import in_own_thread
 from simpul.tasks.runtime_client import RuntimeClient, is_async_client
 from simpul.transport.call import Flow, Result
@@ -84,7 +85,7 @@ class LetOthersRun(Sleep):
 
     async def perform_async(self) -> None:
         for _ in range(LOOP_ITERATIONS):
-            await asyncio.sleep(0)
+            await next_iteration()
 
 
 class Start(NamedTuple):
