@@ -157,5 +157,5 @@ def test_it_has_the_version_of_the_release_and_installs_offline_without_dependen
 
 
 def test_the_lock_files_name_no_registry() -> None:
-    for lock_file in (SOURCES / "package-lock.json", *Path(__file__).parent.rglob("package-lock.json")):
+    for lock_file in (SOURCES / "package-lock.json", *Path(__file__).parents[1].rglob("package-lock.json")):
         assert '"resolved"' not in lock_file.read_text()

@@ -3,10 +3,14 @@
 import { uptime } from "node:os";
 import { performance } from "node:perf_hooks";
 import timers from "node:timers";
+import { scheduler } from "node:timers/promises";
 
 import { shared } from "./shared";
 
-/** The real timers. A test's fake timers would stop retries, renewals and `close()`, but not the nodes' clocks. */
+/**
+ * The timers at the time of the import. A test's fake timers would stop retries, renewals and `close()`, but not the
+ * nodes' clocks. This `setImmediate` must create no promise, because a promise hook calls it.
+ */
 export const { clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } = timers;
 
 /** The longest delay that Node's timers accept. A longer one would fire at once. */
@@ -57,9 +61,16 @@ export function sleep(ms: number, signal?: AbortSignal, ref = true): Promise<voi
   });
 }
 
+/**
+ * Node's way to yield, which even fake timers that were installed before the import leave alone. On Bun, it calls the
+ * global `setImmediate`, which any fake timers replace.
+ */
+const nodeScheduler = process.versions.bun ? undefined : scheduler;
+
 /** Lets the event loop run its pending callbacks. */
 export function nextIteration(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve));
+  // After `jest.mock("node:timers/promises")`, the scheduler is missing or returns nothing.
+  return nodeScheduler?.yield() ?? new Promise((resolve) => setImmediate(resolve));
 }
 
 /** Waits until the promise settles, but for at most this time. */
