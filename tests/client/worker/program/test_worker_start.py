@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from simpul import Simpul
 
+from tests.client.worker.program.shop import Shop, log_at_exit
 from tests.harness.support import START_MOST_S
 
 PROGRAM = """
@@ -56,6 +57,48 @@ logging.getLogger("simpul").error("unknown task %s", "\\x1b[2J", exc_info=ValueE
 def test_the_log_of_a_worker_escapes_control_characters() -> None:
     log = subprocess.check_output([sys.executable, "-c", LOGGING], stderr=subprocess.STDOUT)
     assert log.endswith(b"unknown task \\x1b[2J\nValueError: \\x9b2J\\r\n")
+
+
+LEVEL = """
+import logging
+from simpul import run_worker
+
+logging.addLevelName(15, "verbose")
+sp = Simpul()
+
+@sp.task(TOPIC, name="work")
+def work():
+    note(logging.getLogger().level)
+"""
+
+
+def run_with_level(shop: Shop, options: str) -> subprocess.Popen[str]:
+    shop.enqueue("work")
+    return shop.python(LEVEL, "-c", f"from simpul import run_worker; run_worker('shop', burst=True, {options})")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("options", "level"),
+    [
+        ("log_level='info'", 20),
+        ("log_level=' Error\\n'", 40),
+        ("log_level='10'", 10),
+        ("log_level='verbose'", 15),
+        ("log_level=20, processes=1", 20),
+    ],
+)
+def test_log_level_is_a_name_in_any_case_or_a_number(shop: Shop, options: str, level: int) -> None:
+    log_at_exit(run_with_level(shop, options))
+    assert shop.ledger() == [str(level)]
+
+
+@pytest.mark.slow
+def test_unknown_log_level_raises_an_error_that_names_the_levels(shop: Shop) -> None:
+    log = log_at_exit(run_with_level(shop, "log_level='loud'"), exit_code=1)
+    assert log.endswith(
+        "ValueError: log_level: 'loud' is neither a number nor debug, info, warning, error or critical\n"
+    )
 
 
 OPTIONS = """
