@@ -471,6 +471,15 @@ def test_without_the_service_the_message_says_how_to_install_it(
         pytest.fail("there is nothing to start")
 
 
+def test_a_frozen_program_is_not_started_again_as_its_own_server(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("sys.frozen", True, raising=False)
+    monkeypatch.setattr("sys.executable", "false")
+    with pytest.raises(server.NotStarted, match=r"frozen program.*SIMPUL_TEST_URL"), server.server(tmp_path):
+        pytest.fail("there is nothing to start")
+
+
 @pytest.mark.slow
 def test_a_server_that_ends_at_its_start_is_not_waited_for(tmp_path: Path) -> None:
     (tmp_path / "data").write_text("a file where the server wants a folder")

@@ -17,6 +17,7 @@ from typing import IO, NoReturn
 from simpul.cli.subprocesses import command_processes
 from simpul.cli.subprocesses.start import start_like_shell
 from simpul.common.clock import steady_s
+from simpul.common.frozen_program import is_frozen
 from simpul.common.warn_once import warn_once
 from simpul.worker_program import guardian
 from simpul.worker_program.processes import CANCELLED_WITHIN_S
@@ -120,7 +121,7 @@ def _become_guardian(reader: int, writer: int) -> NoReturn:
         os.setsid()
         os.dup2(reader, 0)
         os.close(writer)
-        if not getattr(sys, "frozen", False) and os.path.isfile(guardian.__file__):
+        if not is_frozen() and os.path.isfile(guardian.__file__):
             with suppress(OSError):
                 os.execv(sys.executable, [sys.executable, "-I", "-S", guardian.__file__, guardian.KILL_SESSIONS])  # noqa: S606
         guardian.guard(guardian.kill_session)
