@@ -2,21 +2,15 @@
 
 from __future__ import annotations
 
-from collections import deque
-from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable, Sequence
-from contextlib import suppress
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 
-import msgspec
+from simpul.outbox.rows import KeyedRow, Row, grouped
 
-from simpul.outbox.rows import Row
-
-_SEARCHED_KEYS_MAX = 20
-"""For the database, searching the rows for this many keys costs about as much as returning them all."""
 _LOOKUPS_MAX = 100
 """How many older rows a sweep looks up in the cluster. Further ones count as unpublished."""
 
-Search = Callable[["Selection", list[str]], AsyncIterator[Row]]
-"""Yields the unsettled rows of a selection whose jobs contain one of the texts, oldest first."""
+ListKeys = Callable[[str, float | None], Awaitable[Sequence[KeyedRow]]]
+"""Lists the rows of a topic that have an ordering key and are due by a time, oldest first."""
 HasJob = Callable[[str], Awaitable[bool]]
 """Whether the cluster has the job with this id."""
 
@@ -37,54 +31,45 @@ class Selection:
         self.other = other
         self._waiting_keys: set[str] = set()
         self._lookups_left = _LOOKUPS_MAX
-        self._rows_by_key: dict[str, deque[tuple[str, float]]] = {}
-        """For the relay's later sweeps: the id and `enqueued_at` of the rows that may be unpublished, oldest first."""
-        self._has_all_keys = False
+        self._rows_by_key: dict[str | None, list[KeyedRow]] | None = None
+        """For the relay's later sweeps: the rows that may be unpublished, with the oldest last."""
 
-    async def waiting(self, rows: Sequence[Row], search: Search, has_job: HasJob) -> set[Row]:
+    async def waiting(self, rows: Sequence[Row], list_keys: ListKeys, has_job: HasJob) -> set[Row]:
         """The rows that must stay due, because `other` has an older, unpublished row of their ordering key.
 
         Only an older row makes another wait. Otherwise two sweeps could wait for each other for ever.
         """
         if self.other is None:
             return set()
-        keys = {row: key for row in rows if (key := row.stored_job().key)}
-        await self.other._load(set(keys.values()), search)
         waiting = set()
-        for row, key in keys.items():
-            if key in self._waiting_keys or await self._is_behind(self.other, key, row.enqueued_at, has_job):
+        for row in rows:
+            key = row.stored_job().key
+            if not key:
+                continue
+            of_key = await self.other._rows_of(key, list_keys)
+            if key in self._waiting_keys or await self._is_behind(self.other, of_key, row.enqueued_at, has_job):
                 self._waiting_keys.add(key)
                 waiting.add(row)
         return waiting
 
-    async def _is_behind(self, other: Selection, key: str, enqueued_at: float, has_job: HasJob) -> bool:
-        rows = other._rows_by_key.get(key)
-        while rows:
-            id, other_enqueued_at = rows[0]
-            if other_enqueued_at >= enqueued_at:
-                return False
-            if id in other.unsettled:
+    async def _is_behind(self, other: Selection, rows: list[KeyedRow], enqueued_at: float, has_job: HasJob) -> bool:
+        """Stops at the first older, unpublished row, and removes the rows before it."""
+        while rows and rows[-1].enqueued_at < enqueued_at:
+            if rows[-1].id in other.unsettled:
                 self._lookups_left -= 1
-                if self._lookups_left < 0 or not await has_job(id):
+                if self._lookups_left < 0 or not await has_job(rows[-1].id):
                     return True
-            rows.popleft()
+            rows.pop()
         return False
 
-    async def _load(self, keys: Collection[str], search: Search) -> None:
-        """Reads the rows of these keys, unless it has done so. A search also finds a `key` among a job's arguments."""
-        new_keys = [key for key in keys if key not in self._rows_by_key]
-        if not new_keys or self._has_all_keys or not self.unsettled:
-            return
-        reads_all = len(self._rows_by_key) + len(new_keys) > _SEARCHED_KEYS_MAX
-        texts = ['"key":"'] if reads_all else [f'"key":{msgspec.json.encode(key).decode()}' for key in new_keys]
-        found = {key: deque[tuple[str, float]]() for key in new_keys}
-        async for row in search(self, texts):
-            with suppress(ValueError):  # this selection's own sweep reports a row that cannot be read
-                key = row.stored_job().key
-                if key and (reads_all or key in found):
-                    found.setdefault(key, deque()).append((row.id, row.enqueued_at))
-        self._rows_by_key |= found
-        self._has_all_keys = reads_all
+    async def _rows_of(self, key: str, list_keys: ListKeys) -> list[KeyedRow]:
+        """One query serves all keys and all later sweeps."""
+        if not self.unsettled:
+            return []
+        if self._rows_by_key is None:
+            rows = await list_keys(self.topic, self.before)
+            self._rows_by_key = grouped((row.key, row) for row in reversed(rows))
+        return self._rows_by_key.get(key, [])
 
 
 class Selections:

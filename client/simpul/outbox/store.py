@@ -8,7 +8,7 @@ from concurrent.futures import Future
 from typing import Protocol, TypeVar
 
 from simpul.common.process import start_thread
-from simpul.outbox.rows import Row
+from simpul.outbox.rows import KeyedRow, Row
 
 Result = TypeVar("Result")
 
@@ -44,8 +44,8 @@ class Store(Protocol):
     def read(self, topic: str, ids: Collection[str], before: float | None) -> Sequence[Row]:
         """The rows with these ids, oldest first."""
 
-    def containing(self, topic: str, texts: Collection[str], before: float | None) -> Sequence[str]:
-        """The ids of the rows whose jobs contain one of these texts, oldest first. It may ignore case."""
+    def keys(self, topic: str, before: float | None) -> Sequence[KeyedRow]:
+        """The rows that have an ordering key, oldest first. It leaves their jobs in the database: see KEY_FIELD."""
 
     def postpone(self, topic: str, check_at: Mapping[Row, float]) -> None:
         """Sets the time of the next check for each row."""
