@@ -10,8 +10,9 @@ from unittest import mock
 import pytest
 from simpul import Simpul, TaskCall
 from simpul.aio.base_client import AsyncBaseClient
+from simpul.sqlalchemy.store import SqlStore
 
-from tests.client.outbox.orms import Orm, SqlAlchemy
+from tests.client.outbox.orms import Django, Orm, SqlAlchemy
 from tests.harness.support import eventually, wait_until
 
 pytestmark = pytest.mark.slow
@@ -122,3 +123,15 @@ def test_jobs_of_a_key_keep_their_order_within_one_tick_of_the_clock(
                 orm.outbox.enqueue(orm.session.connection(), keyed.call(number))
         wait_until(lambda: not orm.ids(), "an empty outbox")
     assert ran == ["started", *range(20)]
+
+
+@pytest.mark.parametrize("kind", [Django, SqlAlchemy], indirect=True)
+def test_store_lists_the_key_of_a_job_whatever_its_arguments_and_headers(orm: Orm, note: Any) -> None:
+    lookalike, long = {"owner": {}, "key": "bob", "task": "\0"}, "é😀" * 5_000
+    options = {"headers": {"key": "bob", "long": "é" * 1_900}, "delay": 1 / 3, "ttl": 1e7 / 3, "keep": 1e7 / 3}
+    keys = ["ada", '"' * 512, "😀" * 128, '},"key":"bob', "a\\", "{}"]
+    calls = [note.options(key=key, **options).call([lookalike, long, lookalike]) for key in keys]
+    ids = orm.commit_and_die(note.call({"key": "bob"}), *calls)
+    store = orm.outbox.store if isinstance(orm, Django) else SqlStore(orm.engine, orm.outbox.table)
+    rows = store.keys(note._topic.name, None)
+    assert [(row.id, row.key) for row in rows] == list(zip(ids[1:], keys, strict=True))

@@ -7,6 +7,7 @@ import pytest
 import sqlalchemy
 from simpul import Simpul, TaskCall
 from simpul.sqlalchemy import Outbox
+from simpul.sqlalchemy.store import SqlStore
 
 from tests.harness.support import DEADLINE_S, wait_until
 from tests.typescript.package import run
@@ -60,6 +61,7 @@ def test_create_sql_makes_the_table_of_sqlalchemy(engine, outbox, typescript) ->
 def test_python_relays_a_row_of_typescript(sp, engine, outbox, typescript) -> None:
     outbox.table.create(engine)
     typescript("enqueue", "from typescript")
+    assert [row.key for row in SqlStore(engine, outbox.table).keys("from typescript", None)] == ["ada"]
     sp.task("from typescript", name="note")(lambda value, width: [value, width])
     with sp.running_workers():
         wait_until(lambda: count_rows(engine) == 0, "an empty outbox")
