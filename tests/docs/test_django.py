@@ -129,7 +129,7 @@ def test_cache_example_computes_its_price_once(project: Path, url: str) -> None:
 @pytest.mark.slow
 def test_the_cache_for_cachalot_gives_its_values_a_lifetime(tmp_path: Path, url: str) -> None:
     program = f"""INSTALLED_APPS = []
-{SETTINGS.replace("localhost:8001,localhost:8002,localhost:8003", url)}
+{SETTINGS.replace(SETTINGS.splitlines()[0], f"NODES = [{url!r}]")}
 {CACHALOT}
 from django.conf import settings
 from django.core.cache import caches

@@ -1,9 +1,12 @@
 """Jobs that set Sentry's user, tags and breadcrumbs, under the guide's recipe. reported.mjs has the same."""
 
+import logging
+
 import error_reports  # noqa: F401
 import sentry_sdk
 from kinds import TOPIC, as_handler, hang, sp
 from records import record
+from sentry_sdk.integrations.logging import LoggingIntegration
 
 
 class Recorder(sentry_sdk.Transport):
@@ -19,7 +22,7 @@ class Recorder(sentry_sdk.Transport):
             )
 
 
-sentry_sdk.get_client().transport = Recorder()
+sentry_sdk.init(transport=Recorder, integrations=[LoggingIntegration(event_level=logging.ERROR)])
 sentry_sdk.add_breadcrumb(category="shop", message="started")
 
 
