@@ -43,6 +43,8 @@ const OUTCOMES_OF_INTERRUPTIONS: Record<string, Outcome | undefined> = {
 /** @internal */
 export class JobSpans {
   private readonly context: Context;
+  /** Taken before the job runs, because it may change its data. */
+  private readonly taskAttribute: Attributes;
   /** Until it has ended. */
   private span: Span | undefined;
   /** A step that sleeps or hangs never returns, so its span ends with that of the job. */
@@ -57,9 +59,10 @@ export class JobSpans {
     bulk: Message[] | undefined,
   ) {
     const { message, subscription } = delivery;
+    this.taskAttribute = taskAttribute(message.data);
     const attributes: Attributes = {
       ...messagingAttributes(message.topic, "process", "process"),
-      ...(bulk ? { "messaging.batch.message_count": bulk.length } : taskAttribute(message)),
+      ...(bulk ? { "messaging.batch.message_count": bulk.length } : this.taskAttribute),
       "messaging.message.id": message.id,
       "messaging.simpul.attempt": message.attempt,
     };
@@ -87,7 +90,7 @@ export class JobSpans {
   async step(name: string, work: () => unknown): Promise<unknown> {
     const { tracing } = this;
     const { message } = this.delivery;
-    const attributes = { ...taskAttribute(message), "messaging.message.id": message.id, "messaging.simpul.step": name };
+    const attributes = { ...this.taskAttribute, "messaging.message.id": message.id, "messaging.simpul.step": name };
     const context = tracing.activeContext;
     const span =
       this.span && tracing.start(`step ${message.topic}`, { kind: SPAN_KINDS.internal, attributes }, context);
@@ -146,14 +149,19 @@ function finish(span: Span, { outcome, error, type }: End): void {
   span.setAttribute("messaging.simpul.outcome", outcome);
   if (error instanceof SimpulError) span.setAttribute("simpul.code", error.code);
   if (outcome === "failed" && type) {
-    span.setAttribute("error.type", type);
-    span.setStatus({ code: STATUS_ERROR, message: error as string | undefined });
+    setDefaultErrorType(span, type);
+    if (!span.status?.message) span.setStatus({ code: STATUS_ERROR, message: error as string | undefined });
   } else if (outcome === "failed") {
-    span.setAttribute("error.type", typeOf(error));
+    setDefaultErrorType(span, typeOf(error));
     span.setStatus({ code: STATUS_ERROR, message: errorSummary(error) });
     span.recordException(recordable(error));
   }
   span.end();
+}
+
+/** Keeps a value that the program has set. */
+function setDefaultErrorType(span: Span, type: string): void {
+  if (span.attributes?.["error.type"] === undefined) span.setAttribute("error.type", type);
 }
 
 /** As in Python. Most subclasses of Error do not set their `name`. */

@@ -1,6 +1,7 @@
 /** Counts a worker's runs by task, for the reports that its heartbeats carry. */
 
 import type { Schemas } from "../common/api";
+import { hasOnlyCallFields } from "../common/call-data";
 import { newRequestId } from "../common/names";
 import type { Message } from "../tasks/message";
 
@@ -16,11 +17,8 @@ interface Tally {
   groups: Map<number, { count: number; sumMs: number }>;
 }
 
-/** In data with further fields, `task` may be any text of a user, which must not become the label of a metric. */
 function taskOf({ task, data }: Message): string {
-  if (task === undefined) return "";
-  for (const field in data as object) if (field !== "task" && field !== "args" && field !== "kwargs") return "";
-  return task;
+  return task !== undefined && hasOnlyCallFields(data as object) ? task : "";
 }
 
 /** A report is sent unchanged until a node has responded, so that its number identifies a repeat. */
