@@ -11,6 +11,7 @@ from tests.harness.manual_pages import page
 from tests.harness.support import DEADLINE_S, redis_server, shared_cluster
 from tests.typescript.dependencies import installed
 from tests.typescript.package import built, compile_strictly
+from tests.typescript.telemetry.collector import Collector, collecting
 from tests.typescript.telemetry.programs import Programs
 
 _HERE = Path(__file__).parent
@@ -45,3 +46,9 @@ def project(tmp_path_factory) -> Path:
 def programs(project: Path, url: str, tmp_path: Path) -> Iterator[Programs]:
     with Simpul(url, timeout=DEADLINE_S) as sp, Programs(sp, project, tmp_path / "records") as running:
         yield running
+
+
+@pytest.fixture
+def collector() -> Iterator[Collector]:
+    with collecting() as collector:
+        yield collector

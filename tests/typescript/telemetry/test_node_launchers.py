@@ -10,7 +10,7 @@ from simpul import Simpul
 from tests.harness.support import DEADLINE_S, START_MOST_S
 from tests.typescript.dependencies import installed
 from tests.typescript.package import built
-from tests.typescript.telemetry.collector import Collector, collecting
+from tests.typescript.telemetry.collector import Collector
 from tests.typescript.telemetry.programs import Programs
 
 pytestmark = pytest.mark.slow
@@ -20,12 +20,6 @@ SENTRY_SETUPS = [
     pytest.param("--require", "./launched/sentry.cjs", marks=pytest.mark.release),
 ]
 REGISTER = "@opentelemetry/auto-instrumentations-node/register"
-
-
-@pytest.fixture
-def collector() -> Iterator[Collector]:
-    with collecting() as collector:
-        yield collector
 
 
 @pytest.fixture
@@ -75,26 +69,26 @@ def test_sentry_error_is_in_the_trace_of_the_projects_own_provider(programs: Pro
 
 @pytest.mark.release
 @pytest.mark.parametrize(
-    ("flag", "setup", "advice", "finishes", "is_exported"),
+    ("flag", "setup", "advice", "lost"),
     [
-        ("--import", "./launched/instrumentation.cjs", "shut down last", True, True),
-        ("--require", "./launched/instrumentation.cjs", "shut down last", True, True),
-        ("--import", "./launched/instrumentation.cjs", "", False, False),
-        ("--import", REGISTER, "remove listeners", True, True),
-        ("--require", REGISTER, "remove listeners", True, True),
-        ("--require", REGISTER, "", True, False),
+        ("--import", "./launched/instrumentation.cjs", "shut down last", None),
+        ("--require", "./launched/instrumentation.cjs", "shut down last", None),
+        ("--import", "./launched/instrumentation.cjs", "", "job"),
+        ("--import", REGISTER, "remove listeners", None),
+        ("--require", REGISTER, "remove listeners", None),
+        ("--require", REGISTER, "", "span"),
     ],
 )
 def test_job_that_runs_at_sigterm_finishes_with_its_span_only_with_the_guides_advice(
-    instrumented: Programs, collector: Collector, flag, setup, advice, finishes, is_exported
+    instrumented: Programs, collector: Collector, *, flag, setup, advice, lost
 ) -> None:
     instrumented.enqueue("outlasts_sigterm")
     worker = instrumented.start("node", flag, setup, "launched/stopping.mjs", ADVICE=advice, **collector.variables)
     instrumented.wait_for("note", state="started")
     worker.terminate()
     assert worker.wait(DEADLINE_S) == 0
-    assert bool(instrumented.records("note", state="finished")) == finishes
-    assert (f"process {instrumented.topic}" in [span["name"] for span in collector.otlp_spans()]) == is_exported
+    assert bool(instrumented.records("note", state="finished")) == (lost != "job")
+    assert (f"process {instrumented.topic}" in [span["name"] for span in collector.otlp_spans()]) == (lost is None)
 
 
 @pytest.mark.release

@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.typescript.telemetry.collector import Collector
 from tests.typescript.telemetry.programs import WORKERS, Programs
 
 pytestmark = pytest.mark.slow
@@ -13,12 +14,14 @@ def by_user(scope: tuple) -> tuple[str, int]:
 
 
 @pytest.mark.parametrize("kind", WORKERS)
-def test_sentry_event_has_only_the_user_tags_and_breadcrumbs_of_its_job(programs: Programs, kind: str) -> None:
+def test_sentry_event_has_only_the_user_tags_and_breadcrumbs_of_its_job(
+    programs: Programs, collector: Collector, kind: str
+) -> None:
     jobs = [("ada", "returns"), (None, "raises"), ("bob", "raises"), ("cy", "returns"), (None, "raises")]
     for user, how in jobs * 4:
         programs.enqueue("serve", user, how)
     programs.enqueue("serve", "dee", "hangs", suffix="-limited")
-    programs.worker(kind, "reported", SENTRY_DSN="http://key@127.0.0.1:1/1")  # the programs replace the transport
+    programs.worker(kind, "reported", **collector.variables)  # the programs replace the transport
 
     def scope_of(user: str | None) -> tuple:
         return user, {"task": "serve"} | ({user: "yes"} if user else {}), [user] if user else []
