@@ -117,7 +117,7 @@ def errors_of(spans: list[dict], operation: str) -> list[tuple[str, str]]:
 
 def test_task_field_of_plain_data_reaches_no_span(javascript):
     spans = spans_of(javascript, USER_TEXT)
-    assert len(spans) == (6 * 3 if has_features_of("0.16.0") else 0)  # publish, process and step
+    assert len(spans) == (6 * 3 if has_features_of("0.16.0") else 6)  # publish, process and step, or only the hook's
     assert [span for span in spans if "blood" in json.dumps(span)] == []
 
 
