@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from packaging.requirements import Requirement
 
 from simpul_server.tls import private_authority
 from tests.harness.nodes.releases import COMMITS, Release
@@ -119,7 +120,9 @@ class TestInstalled:
 
     def test_constraints_name_every_installed_package(self, site: Site, new: Path) -> None:
         installed = site.hosts[0].run("/opt/simpul/bin/pip freeze --exclude simpul").lower().replace("_", "-").split()
-        assert set(installed) <= set((new / "constraints.txt").read_text().split())
+        pins = map(Requirement, (new / "constraints.txt").read_text().splitlines())
+        applicable = {f"{pin.name}{pin.specifier}" for pin in pins if not pin.marker or pin.marker.evaluate()}
+        assert set(installed) <= applicable
 
     def test_cluster_survives_power_loss_of_the_primary_host(self, site: Site) -> None:
         site.as_client("simpul queue publish power 1")
