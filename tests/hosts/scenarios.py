@@ -28,6 +28,7 @@ from tests.hosts.crashes import (
     start_script_log,
     surviving_job,
 )
+from tests.hosts.password import REDIS_PORT, SENTINEL_PORT, accepted_passwords, change_password, current_password
 from tests.hosts.site import Site, bare_site, blocks, copy_work_tree
 
 pytestmark = pytest.mark.timeout(3600)
@@ -245,6 +246,19 @@ class TestInstalled:
         site.operate(f"simpul adopt {old_id} --quarantine-ms 0\nsimpul cluster import backup/cluster.json")
         site.wait_until_healthy()
         assert site.as_client("simpul queue consume adopted") == "1\n"
+
+    def test_changed_redis_password_survives_a_power_loss_and_a_failover(self, site: Site, new: Path) -> None:
+        old_password, new_password = current_password(site.hosts[0]), "new-password"
+        with site.load(new / "client"):
+            change_password(site, new_password)
+        with surviving_job(site, "password"):
+            cut_power_at_once(site.hosts)
+            power_on_in_order(site.hosts)
+        crash_primary(site)
+        for host in site.hosts:
+            for port in (REDIS_PORT, SENTINEL_PORT):
+                assert accepted_passwords(host, port, "", old_password, new_password) == [new_password]
+            host.run("systemctl start simpul-backup")
 
 
 class TestUpgradedFrom050:
