@@ -9,8 +9,8 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 
-from simpul.common.process import start_thread
 from simpul.transport import silent_nodes
+from simpul.transport.shared_threads import start_shared_thread
 
 
 class _Waiting:
@@ -46,7 +46,7 @@ class SilentNodes:
             self._waiting[url].add(waiting)
             if not self._is_running:
                 self._is_running = True
-                start_thread("simpul-silent-nodes", self._run)
+                start_shared_thread("simpul-silent-nodes", self._run)
         try:
             yield
         except Exception:

@@ -16,8 +16,9 @@ from collections.abc import Callable
 from typing import Any
 
 from simpul.common.clock import steady_s
-from simpul.common.process import are_threads_greenlets, start_thread
+from simpul.common.process import are_threads_greenlets
 from simpul.common.warn_once import warn_once
+from simpul.transport.shared_threads import start_shared_thread
 
 _log = logging.getLogger("simpul")
 _POLL_INTERVAL_S = 1.0
@@ -90,7 +91,7 @@ class Timers:
         if hub is not None and hub.main_hub:
             self._main_hub = hub
         try:
-            start_thread("simpul-timers", self._run)
+            start_shared_thread("simpul-timers", self._run)
         except RuntimeError as error:
             if threading.main_thread().is_alive():
                 raise
@@ -142,7 +143,7 @@ class CallThreads:
         with self._changed:
             self._waiting.append(action)
             if len(self._waiting) > self._idle and self._threads < _THREADS_MAX:
-                start_thread(self._name, self._run)
+                start_shared_thread(self._name, self._run)
                 self._threads += 1
             self._changed.notify()
 

@@ -17,7 +17,7 @@ from simpul import Message, SimpulError
 from simpul.blocking import Topic
 from simpul.celery import envelope
 from simpul.celery.outages import PAUSE_S, is_transient
-from simpul.common.process import start_thread
+from simpul.transport.shared_threads import start_shared_thread
 
 Outcome = Literal["ack", "release", "requeue", "postpone", "reject"]
 """`release` requeues a message whose handling has not begun; `postpone` requeues one until it is due."""
@@ -84,7 +84,7 @@ class Deliveries:
 
     def _start(self) -> None:
         if self._thread is None:
-            self._thread = start_thread("simpul-deliveries", self._run)
+            self._thread = start_shared_thread("simpul-deliveries", self._run)
 
     def _run(self) -> None:
         while True:

@@ -15,8 +15,8 @@ from simpul.blocking import Topic
 from simpul.celery.deliveries import Delivery
 from simpul.celery.outages import PAUSE_S, is_transient
 from simpul.celery.prefetch import Prefetch
-from simpul.common.process import start_thread
 from simpul.errors import SubscriptionUnknown
+from simpul.transport.shared_threads import start_shared_thread
 
 _POLL_S, _POLL_S_IF_TEMPORARY = 2.0, 20.0
 """The length of a long poll. A closing channel waits for its polls, or a message that arrives during the exit would
@@ -66,7 +66,7 @@ class Fetcher:
         self._is_paused = False
 
     def start(self) -> None:
-        self._thread = start_thread(f"simpul-{self.queue}", self._run)
+        self._thread = start_shared_thread(f"simpul-{self.queue}", self._run)
 
     def pause(self) -> None:
         """Like a cancellation, but keeps the thread for `resume`: Python 3.12 starts none for an exit handler."""

@@ -12,7 +12,8 @@ from celery.signals import task_received, worker_shutdown
 
 from simpul import SimpulError
 from simpul.celery.address import Address, client_at
-from simpul.common.process import ProcessLocal, start_thread
+from simpul.common.process import ProcessLocal
+from simpul.transport.shared_threads import start_shared_thread
 from simpul.worker.reporting.task_reports import REPORT_EVERY_S, Ending, TaskReports, send_unlisted
 
 _LAST_REPORT_S = 1.0
@@ -28,7 +29,7 @@ class _Reporter:
         self._reports = TaskReports()
         self._counting = threading.Lock()
         self._stopping = threading.Event()
-        self._thread = start_thread("simpul-task-stats", self._run)
+        self._thread = start_shared_thread("simpul-task-stats", self._run)
 
     def add(self, topic: str, task: str, ending: Ending, run_s: float) -> None:
         with self._counting:

@@ -1,5 +1,5 @@
-"""Which workers give each job a trace of its own, under `opentelemetry-instrument`. Its instrumentation of click puts
-a span around each command, and that of threading passes the current span to new threads.
+"""Which jobs and background requests have a trace of their own, under `opentelemetry-instrument`. Its instrumentation
+of click puts a span around each command, and that of threading passes the current span to new threads.
 """
 
 import json
@@ -102,7 +102,41 @@ if __name__ == "__main__":
         work.enqueue()
         work.enqueue()
     with trace.get_tracer("shop").start_as_current_span("caller"):
-        django.core.management.execute_from_command_line()
+        if sys.argv[1] == "call_command":
+            django.core.management.call_command("simpul_worker", burst=True)
+        else:
+            django.core.management.execute_from_command_line()
+"""
+
+SPAN_FROM_IMPORT = """
+context.attach(trace.set_span_in_context(trace.get_tracer("shop").start_span("import")))
+"""
+
+LOCKS = """
+renewed = threading.Event()
+
+class Renewals(SpanProcessor):
+    def on_end(self, span):
+        if span.name == "POST /lock/renew":
+            note(json.dumps({"name": "renewal", "is_root": span.parent is None, "baggage": dict(baggage.get_all())}))
+            renewed.set()
+
+trace.get_tracer_provider().add_span_processor(Renewals())
+sp = Simpul(timeout=60)
+context.attach(baggage.set_baggage("tenant", "first"))
+with trace.get_tracer("shop").start_as_current_span("caller"), sp.lock(TOPIC, ttl=6):
+    renewed.wait()
+"""
+
+CELERY = """
+import kombu, simpul.celery
+
+with trace.get_tracer("shop").start_as_current_span("caller"):
+    with kombu.Connection(os.environ["SIMPUL_URL"].replace("http", "simpul", 1)) as connection:
+        queue = connection.SimpleQueue(TOPIC)
+        queue.put("hello")
+        queue.get(timeout=60).ack()
+        queue.close()
 """
 
 
@@ -134,6 +168,13 @@ def test_jobs_of_simpul_worker_leave_the_span_of_the_command(shop: Shop, options
     assert names_in_trace_of(shop, "worker") == {"worker"}
 
 
+@pytest.mark.release
+def test_jobs_of_simpul_worker_leave_a_span_that_the_module_has_attached(shop: Shop) -> None:
+    shop.enqueue("work", "returns")
+    log_at_exit(launch(shop, TASKS + SPAN_FROM_IMPORT, "-m", "simpul", "worker", "shop", "--burst"))
+    assert roots(shop) == [True]
+
+
 def test_jobs_of_queue_work_leave_the_span_of_the_command(shop: Shop) -> None:
     shop.topic.publish_many([1, 2])
     log_at_exit(launch(shop, QUEUE_WORK, "shop.py", "queue", "work", shop.topic.name, "--burst", "--", "cat"))
@@ -141,9 +182,9 @@ def test_jobs_of_queue_work_leave_the_span_of_the_command(shop: Shop) -> None:
 
 
 @pytest.mark.first_cases(1)
-@pytest.mark.parametrize("options", ["--burst", "--burst --processes 1"])
-def test_jobs_of_the_django_command_leave_the_span_around_it(shop: Shop, options: str) -> None:
-    log_at_exit(launch(shop, MANAGE, "shop.py", "simpul_worker", *options.split()))
+@pytest.mark.parametrize("command", ["simpul_worker --burst", "simpul_worker --burst --processes 1", "call_command"])
+def test_jobs_of_the_django_command_leave_the_span_around_it(shop: Shop, command: str) -> None:
+    log_at_exit(launch(shop, MANAGE, "shop.py", *command.split()))
     assert roots(shop) == [True, True]
     assert names_in_trace_of(shop, "caller") == {"caller"}
 
@@ -185,3 +226,16 @@ def test_job_in_a_child_process_leaves_the_span_of_a_burst_even_if_the_child_die
     call = "run_worker('shop', processes=1, rerun=True, burst=True)"
     log_at_exit(launch(shop, TASKS + COMMAND.format(call=call), "shop.py"))
     assert roots(shop) == [True, True]
+
+
+def test_renewal_has_neither_the_span_nor_the_baggage_of_the_caller_that_started_its_thread(shop: Shop) -> None:
+    """The same threads renew the locks of later requests."""
+    log_at_exit(launch(shop, LOCKS, "shop.py"))
+    assert records(shop, "renewal")[0] == {"name": "renewal", "is_root": True, "baggage": {}}
+
+
+def test_background_requests_of_the_celery_transport_leave_the_span_around_the_consumer(shop: Shop) -> None:
+    log_at_exit(launch(shop, CELERY, "shop.py"))
+    background = {"POST /queue/consume", "POST /queue/ack"}
+    assert background <= {span["name"] for span in records(shop, "POST")}
+    assert not background & names_in_trace_of(shop, "caller")
