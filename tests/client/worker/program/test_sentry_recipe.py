@@ -60,6 +60,8 @@ def sentry(shop: Shop) -> Iterator[ScriptedServer]:
         own_options = f'dsn="http://key@127.0.0.1:{server.port}/1", release="shop-1",'
         # The search for integrations imports every library of the tests, which takes seconds.
         own_options += "auto_enabling_integrations=False,"
+        # The SDK would use Brotli if that is installed.
+        own_options += '_experiments={"transport_compression_algo": "gzip"},'
         monitoring = RECIPES["monitoring.py"].replace("sentry_sdk.init(", f"sentry_sdk.init({own_options}")
         (shop.folder / "monitoring.py").write_text(monitoring)
         (shop.folder / "error_reports.py").write_text(RECIPES["error_reports.py"])
