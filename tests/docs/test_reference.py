@@ -86,6 +86,7 @@ OTHER_WORDS = {
     "needs_memory",  # an argument of Script
     # variables of the client, and its setting for pytest
     *("SIMPUL_KEY", "SIMPUL_KEY_FILE", "SIMPUL_TEST_URL", "SIMPUL_URL", "SIMPUL_MOVABLE_TIME", "simpul_real"),
+    *("OTEL_PROPAGATORS", "OTEL_SDK_DISABLED"),
     "SIMPUL_ONLY_WITH_FIXTURE",
     # what Django calls things, and its command
     *("cache_page", "get_or_set", "run_after", "simpul_worker", "KEY_PREFIX", "TEST_RUNNER"),
