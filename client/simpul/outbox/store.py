@@ -45,7 +45,7 @@ class Store(Protocol):
         """The rows with these ids, oldest first."""
 
     def keys(self, topic: str, before: float | None) -> Sequence[KeyedRow]:
-        """The rows that have an ordering key, oldest first. It leaves their jobs in the database: see KEY_FIELD."""
+        """The rows that have an ordering key, oldest first. It leaves their jobs in the database: see KEY_AT_END."""
 
     def postpone(self, topic: str, check_at: Mapping[Row, float]) -> None:
         """Sets the time of the next check for each row."""

@@ -131,7 +131,7 @@ def test_store_lists_the_key_of_a_job_whatever_its_arguments_and_headers(orm: Or
     options = {"headers": {"key": "bob", "long": "é" * 1_900}, "delay": 1 / 3, "ttl": 1e7 / 3, "keep": 1e7 / 3}
     keys = ["ada", '"' * 512, "😀" * 128, '},"key":"bob', "a\\", "{}"]
     calls = [note.options(key=key, **options).call([lookalike, long, lookalike]) for key in keys]
-    ids = orm.commit_and_die(note.call({"key": "bob"}), *calls)
+    ids = orm.commit_and_die(note.call(lookalike), note.call(value=lookalike), *calls)
     store = orm.outbox.store if isinstance(orm, Django) else SqlStore(orm.engine, orm.outbox.table)
     rows = store.keys(note._topic.name, None)
-    assert [(row.id, row.key) for row in rows] == list(zip(ids[1:], keys, strict=True))
+    assert [(row.id, row.key) for row in rows if row.key] == list(zip(ids[2:], keys, strict=True))

@@ -155,12 +155,13 @@ def test_job_of_another_key_runs_before_the_relay_has_read_an_import(
     outbox.table.create(engine)
     note = shop.sp.task(shop.topic.name, name="note")(lambda _value: None)
 
-    def enqueue(transaction: Session | sqlalchemy.Connection, value: str, **options: object) -> None:
+    def enqueue(transaction: Session | sqlalchemy.Connection, value: object, **options: object) -> None:
         outbox.enqueue(transaction, note.options(**options).call(value))
 
     with engine.begin() as connection:
         enqueue(connection, "stall", id="stall")
         connection.execute(outbox.table.update().values(check_at=0))  # TypeScript does not look up a new row
+        enqueue(connection, {"owner": {}, "key": "other tenant"})  # an argument is no ordering key
     with Session(engine) as session, session.begin():
         transaction, delay = (session, 3600) if is_published else (session.connection(), 0)
         for number in range(IMPORTED_ROWS):

@@ -79,24 +79,3 @@ test("a job does not wait for a row that is published, unreadable, newer or has 
   resume();
   assert.deepEqual(ran, ["published", "new"]);
 });
-
-test("the store lists the key of a job in each language's format, whatever its arguments and headers", async (t) => {
-  const { topic, commit } = await shop(t);
-  const lookalike = { owner: {}, key: "bob", task: "\0" };
-  const value = [lookalike, "é😀".repeat(5_000), lookalike];
-  const options = { headers: { key: "bob", long: "x".repeat(4_000) }, delayMs: 333, ttlMs: 3_333_333_333 };
-  const keys = ["ada", '"'.repeat(512), "😀".repeat(128), '},"key":"bob', "a\\", "{}"];
-  await commit({ key: "bob" });
-  for (const [number, key] of keys.entries()) await commit(value, { ...options, key, id: '"'.repeat(511) + number });
-  const { Store, Table } = internals("outbox/store");
-  const store = new Store(new Table("simpul_outbox"), (text, values) => sql(text, ...values));
-  const listed = async () => (await store.keys(topic.name, Infinity)).map(({ key }) => key);
-  assert.deepEqual(await listed(), keys);
-
-  for (const { nonce, job } of await sql("SELECT nonce, job FROM simpul_outbox")) {
-    const { id, task, args, kwargs, ...fields } = JSON.parse(job);
-    const inPythonOrder = JSON.stringify({ id, task, args, kwargs, ...fields });
-    await sql("UPDATE simpul_outbox SET job = $1 WHERE nonce = $2", inPythonOrder, nonce);
-  }
-  assert.deepEqual(await listed(), keys);
-});

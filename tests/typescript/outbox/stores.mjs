@@ -110,6 +110,27 @@ for (const library of process.argv.slice(2)) {
       assert.deepEqual([ran, (await found(dead)).state], [[], "dead"]);
     });
 
+    test("the store lists the key of a job in each language's format, whatever its other fields", async (t) => {
+      const { outbox, topic, commit } = await shop(t, { library });
+      const lookalike = { owner: {}, key: "bob", task: "\0" };
+      const value = [lookalike, "é😀".repeat(5_000), lookalike];
+      const options = { headers: { key: "bob", long: '{"}'.repeat(1_000) }, delayMs: 333, ttlMs: 3_333_333_333 };
+      const keys = ["ada", '"'.repeat(512), "😀".repeat(128), '},"key":"bob', "a\\", "{}"];
+      await commit(lookalike);
+      for (const [number, key] of keys.entries()) {
+        await commit(value, { ...options, key, id: `${'"'.repeat(509)}{}${number}` });
+      }
+      const listed = async () => (await outbox.store.keys(topic.name, Infinity)).flatMap(({ key }) => key ?? []);
+      assert.deepEqual(await listed(), keys);
+
+      for (const { nonce, job } of await sql("SELECT nonce, job FROM simpul_outbox")) {
+        const { id, task, args, kwargs, ...fields } = JSON.parse(job);
+        const inPythonOrder = JSON.stringify({ id, task, args, kwargs, ...fields });
+        await sql("UPDATE simpul_outbox SET job = $1 WHERE nonce = $2", inPythonOrder, nonce);
+      }
+      assert.deepEqual(await listed(), keys);
+    });
+
     test("two relays run each job of a backlog once", async (t) => {
       shorten(t, "outbox/sweeper", "BATCH_SIZE", 10);
       const { log, topic, ran, note, commitAll, workUntilEmpty } = await shop(t, { library });
