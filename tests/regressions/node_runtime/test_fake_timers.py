@@ -53,6 +53,15 @@ const call = (sp, key) => Promise.all([
   sp.topic(name).publish(key),
 ]);
 """
+# Like `vi.mock("node:timers/promises", factory)` for a package that Vitest inlines.
+MOCK_THAT_THROWS = """
+const mocked = require("node:timers/promises");
+delete mocked.scheduler;
+const get = (_, key) => {
+  if (key === "scheduler") throw new Error('No "scheduler" export is defined on the mock');
+};
+Object.setPrototypeOf(mocked, new Proxy({}, { get }));
+"""
 
 needs_bun = pytest.mark.skipif(not shutil.which("bun"), reason="no Bun on this machine: see tests/README.md")
 since_0_17 = since("0.17.0", "this call under fake timers that precede the import")
@@ -80,7 +89,16 @@ def test_concurrent_calls_return_under_fake_timers_from_after_the_import(javascr
     run_rounds(javascript, IMPORT, FAKES[fakes], ALL_CALLS, runtime=runtime)
 
 
-@pytest.mark.parametrize("scheduler", ["undefined", "{ yield() {} }"])
+@pytest.mark.parametrize("scheduler", ["undefined", "{ wait() {} }", "{ yield() {} }"])
 def test_concurrent_calls_return_if_timers_promises_is_mocked(javascript, scheduler):
-    """As after `jest.mock("node:timers/promises")`, with a factory and without one."""
+    """As after `jest.mock("node:timers/promises")`, with two factories and without one."""
     run_rounds(javascript, f'require("node:timers/promises").scheduler = {scheduler};', IMPORT, ALL_CALLS)
+
+
+def test_concurrent_calls_return_if_a_mock_of_timers_promises_throws_for_a_missing_export(javascript):
+    run_rounds(javascript, MOCK_THAT_THROWS, IMPORT, ALL_CALLS)
+
+
+def test_concurrent_calls_return_if_scheduler_yield_is_mocked_after_the_import(javascript):
+    mock = 'require("node:timers/promises").scheduler.yield = () => new Promise(() => {});'
+    run_rounds(javascript, IMPORT, mock, ALL_CALLS)

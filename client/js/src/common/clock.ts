@@ -3,7 +3,7 @@
 import { uptime } from "node:os";
 import { performance } from "node:perf_hooks";
 import timers from "node:timers";
-import { scheduler } from "node:timers/promises";
+import * as timerPromises from "node:timers/promises";
 
 import { shared } from "./shared";
 
@@ -64,13 +64,18 @@ export function sleep(ms: number, signal?: AbortSignal, ref = true): Promise<voi
 /**
  * Node's way to yield, which even fake timers that were installed before the import leave alone. On Bun, it calls the
  * global `setImmediate`, which any fake timers replace.
+ *
+ * A test's mock of the module may lack the scheduler or its method, or return nothing. Vitest throws if a missing
+ * export is read. The method is bound now, so that a later mock of it has no effect.
  */
-const nodeScheduler = process.versions.bun ? undefined : scheduler;
+const nodeYield =
+  !process.versions.bun && "scheduler" in timerPromises
+    ? timerPromises.scheduler?.yield?.bind(timerPromises.scheduler)
+    : undefined;
 
 /** Lets the event loop run its pending callbacks. */
 export function nextIteration(): Promise<void> {
-  // After `jest.mock("node:timers/promises")`, the scheduler is missing or returns nothing.
-  return nodeScheduler?.yield() ?? new Promise((resolve) => setImmediate(resolve));
+  return nodeYield?.() ?? new Promise((resolve) => setImmediate(resolve));
 }
 
 /** Waits until the promise settles, but for at most this time. */
