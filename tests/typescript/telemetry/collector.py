@@ -14,6 +14,7 @@ class Collector(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.documents: list[dict[str, Any]] = []
         """Each line of Sentry's envelopes, and each request of OTLP."""
+        self.status = 200
 
     @property
     def variables(self) -> dict[str, str]:
@@ -48,7 +49,7 @@ class _Handler(BaseHTTPRequestHandler):
         if self.headers["content-encoding"] == "gzip":
             body = gzip.decompress(body)
         self.server.documents.extend(map(json.loads, body.splitlines()))
-        self.send_response(200)
+        self.send_response(self.server.status)
         self.send_header("content-length", "0")
         self.end_headers()
 

@@ -92,6 +92,19 @@ def test_job_that_runs_at_sigterm_finishes_with_its_span_only_with_the_guides_ad
 
 
 @pytest.mark.release
+def test_worker_exits_with_0_if_the_collector_refuses_the_last_spans(
+    instrumented: Programs, collector: Collector
+) -> None:
+    collector.status = 401
+    instrumented.enqueue("outlasts_sigterm")
+    command = "node", "--import", "./launched/instrumentation.cjs", "launched/stopping.mjs"
+    worker = instrumented.start(*command, ADVICE="shut down last", **collector.variables)
+    instrumented.wait_for("note", state="started")
+    worker.terminate()
+    assert worker.wait(DEADLINE_S) == 0
+
+
+@pytest.mark.release
 @pytest.mark.parametrize(("context", "joins_request"), [("root", False), ("active", True)])
 def test_polls_join_the_span_around_a_worker_unless_it_is_created_in_the_root_context(
     instrumented: Programs, collector: Collector, context, joins_request

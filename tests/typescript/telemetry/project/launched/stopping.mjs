@@ -27,5 +27,5 @@ sp.tasks(TOPIC).worker({
 await sp.runWorkers();
 if (ADVICE === "shut down last") {
   const { sdk } = await import("./instrumentation.cjs");
-  await sdk.shutdown();
+  await sdk.shutdown().catch(console.error);
 }
