@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
 
-from simpul.outbox.rows import KeyedRow, Row, grouped
+from simpul.outbox.rows import KEY_START, KeyedRow, Row, grouped, key_text
 
+_NAMED_KEYS_MAX = 20
+"""For the database, searching the rows for this many keys costs about as much as listing all keys."""
 _LOOKUPS_MAX = 100
 """How many older rows a sweep looks up in the cluster. Further ones count as unpublished."""
 
-ListKeys = Callable[[str, float | None], Awaitable[Sequence[KeyedRow]]]
-"""Lists the rows of a topic that have an ordering key and are due by a time, oldest first."""
+ListKeys = Callable[[str, list[str], float | None], Awaitable[Sequence[KeyedRow]]]
+"""Lists the keys of a topic's rows that contain one of the texts and are due by a time, oldest first."""
 HasJob = Callable[[str], Awaitable[bool]]
 """Whether the cluster has the job with this id."""
 
@@ -31,8 +33,9 @@ class Selection:
         self.other = other
         self._waiting_keys: set[str] = set()
         self._lookups_left = _LOOKUPS_MAX
-        self._rows_by_key: dict[str | None, list[KeyedRow]] | None = None
+        self._rows_by_key: dict[str | None, list[KeyedRow]] = {}
         """For the relay's later sweeps: the rows that may be unpublished, with the oldest last."""
+        self._has_all_keys = False
 
     async def waiting(self, rows: Sequence[Row], list_keys: ListKeys, has_job: HasJob) -> set[Row]:
         """The rows that must stay due, because `other` has an older, unpublished row of their ordering key.
@@ -41,19 +44,18 @@ class Selection:
         """
         if self.other is None:
             return set()
+        keys = {row: key for row in rows if (key := row.stored_job().key)}
+        await self.other._load(set(keys.values()), list_keys)
         waiting = set()
-        for row in rows:
-            key = row.stored_job().key
-            if not key:
-                continue
-            of_key = await self.other._rows_of(key, list_keys)
-            if key in self._waiting_keys or await self._is_behind(self.other, of_key, row.enqueued_at, has_job):
+        for row, key in keys.items():
+            if key in self._waiting_keys or await self._is_behind(self.other, key, row.enqueued_at, has_job):
                 self._waiting_keys.add(key)
                 waiting.add(row)
         return waiting
 
-    async def _is_behind(self, other: Selection, rows: list[KeyedRow], enqueued_at: float, has_job: HasJob) -> bool:
+    async def _is_behind(self, other: Selection, key: str, enqueued_at: float, has_job: HasJob) -> bool:
         """Stops at the first older, unpublished row, and removes the rows before it."""
+        rows = other._rows_by_key.get(key)
         while rows and rows[-1].enqueued_at < enqueued_at:
             if rows[-1].id in other.unsettled:
                 self._lookups_left -= 1
@@ -62,14 +64,18 @@ class Selection:
             rows.pop()
         return False
 
-    async def _rows_of(self, key: str, list_keys: ListKeys) -> list[KeyedRow]:
-        """One query serves all keys and all later sweeps."""
-        if not self.unsettled:
-            return []
-        if self._rows_by_key is None:
-            rows = await list_keys(self.topic, self.before)
-            self._rows_by_key = grouped((row.key, row) for row in reversed(rows))
-        return self._rows_by_key.get(key, [])
+    async def _load(self, keys: Collection[str], list_keys: ListKeys) -> None:
+        """Lists the rows of these keys with one query, unless an earlier sweep has done so."""
+        new_keys = [key for key in keys if key not in self._rows_by_key]
+        if not new_keys or self._has_all_keys or not self.unsettled:
+            return
+        lists_all = len(self._rows_by_key) + len(new_keys) > _NAMED_KEYS_MAX
+        texts = [KEY_START] if lists_all else [key_text(key) for key in new_keys]
+        rows = await list_keys(self.topic, texts, self.before)
+        found = grouped((row.key, row) for row in reversed(rows))
+        # A text may also occur in the arguments of another key's row, and the list of that key would be incomplete.
+        self._rows_by_key |= found if lists_all else {key: found.get(key, []) for key in new_keys}
+        self._has_all_keys = lists_all
 
 
 class Selections:

@@ -44,8 +44,11 @@ class Store(Protocol):
     def read(self, topic: str, ids: Collection[str], before: float | None) -> Sequence[Row]:
         """The rows with these ids, oldest first."""
 
-    def keys(self, topic: str, before: float | None) -> Sequence[KeyedRow]:
-        """The rows that have an ordering key, oldest first. It leaves their jobs in the database: see KEY_AT_END."""
+    def keys(self, topic: str, texts: Collection[str], before: float | None) -> Sequence[KeyedRow]:
+        """The keys of the rows whose jobs contain one of these texts, oldest first. It may ignore case.
+
+        It leaves the jobs in the database: see KEY_AT_END.
+        """
 
     def postpone(self, topic: str, check_at: Mapping[Row, float]) -> None:
         """Sets the time of the next check for each row."""

@@ -10,6 +10,7 @@ from unittest import mock
 import pytest
 from simpul import Simpul, TaskCall
 from simpul.aio.base_client import AsyncBaseClient
+from simpul.outbox.rows import KEY_START, key_text
 from simpul.sqlalchemy.store import SqlStore
 
 from tests.client.outbox.orms import Django, Orm, SqlAlchemy
@@ -133,5 +134,10 @@ def test_store_lists_the_key_of_a_job_whatever_its_arguments_and_headers(orm: Or
     calls = [note.options(key=key, **options).call([lookalike, long, lookalike]) for key in keys]
     ids = orm.commit_and_die(note.call(lookalike), note.call(value=lookalike), *calls)
     store = orm.outbox.store if isinstance(orm, Django) else SqlStore(orm.engine, orm.outbox.table)
-    rows = store.keys(note._topic.name, None)
-    assert [(row.id, row.key) for row in rows if row.key] == list(zip(ids[2:], keys, strict=True))
+
+    def listed(*texts: str) -> list[tuple[str, str]]:
+        return [(row.id, row.key) for row in store.keys(note._topic.name, texts, None) if row.key]
+
+    expected = list(zip(ids[2:], keys, strict=True))
+    assert listed(KEY_START) == expected
+    assert [listed(key_text(key)) for key in keys] == [[row] for row in expected]

@@ -36,7 +36,7 @@ rows_read, has_run = [], threading.Event()
 class CountingCursor(psycopg2.extensions.cursor):
     def fetchall(self):
         rows = super().fetchall()
-        rows_read.extend(row for row in rows if "imported" in str(row))
+        rows_read.extend(row for row in rows if os.environ["COUNTED"] in str(row))
         return rows
 
 sp = Simpul(timeout=120)
@@ -63,7 +63,7 @@ const [sp, pool] = [new Simpul({ timeoutMs: 120_000 }), new pg.Pool({ connection
 let rowsRead = 0;
 sp.outbox(async (sql, values) => {
   const { rows } = await pool.query(sql, values);
-  rowsRead += rows.filter((row) => JSON.stringify(row).includes("imported")).length;
+  rowsRead += rows.filter((row) => JSON.stringify(row).includes(process.env.COUNTED)).length;
   return rows;
 });
 sp.tasks(process.env.TOPIC).worker({
@@ -90,11 +90,11 @@ def engine(database_url: str) -> Iterator[sqlalchemy.Engine]:
 
 
 @pytest.fixture(params=["python", "typescript"])
-def run_worker(request: pytest.FixtureRequest, shop: Shop, database_url: str) -> Callable[[str], int]:
-    """Runs until the other tenant's job does, and returns how many imported jobs the relay has read by then."""
+def run_worker(request: pytest.FixtureRequest, shop: Shop, database_url: str) -> Callable[[str, str], int]:
+    """Runs until the other tenant's job does, and returns how many rows with a text the relay has read by then."""
 
-    def python(url: str) -> int:
-        log_at_exit(shop.python(PYTHON, "shop.py", SIMPUL_URL=url, DATABASE_URL=database_url))
+    def python(url: str, counted: str) -> int:
+        log_at_exit(shop.python(PYTHON, "shop.py", SIMPUL_URL=url, DATABASE_URL=database_url, COUNTED=counted))
         return int(shop.ledger()[0])
 
     if request.param == "python":
@@ -102,9 +102,9 @@ def run_worker(request: pytest.FixtureRequest, shop: Shop, database_url: str) ->
     javascript: JavaScript = request.getfixturevalue("javascript")
     pg = installed(ROOT / "tests/typescript/outbox") / "node_modules/pg"
 
-    def typescript(url: str) -> int:
+    def typescript(url: str, counted: str) -> int:
         variables = {"SIMPUL_URL": url, "DATABASE_URL": database_url, "TOPIC": shop.topic.name, "PG_PACKAGE": str(pg)}
-        done = javascript.run(TYPESCRIPT, **variables)
+        done = javascript.run(TYPESCRIPT, COUNTED=counted, **variables)
         assert done.returncode == 0, done.stderr
         return int(done.stdout)
 
@@ -137,6 +137,7 @@ def stalling_proxy(node: NodeProcess, has_stalled: threading.Event) -> Iterator[
     [
         pytest.param(1, range(1), False, id="one-key"),
         pytest.param(150, range(200), False, id="many-keys"),
+        pytest.param(1, range(0), False, id="only-the-other-key"),
         pytest.param(1, range(1, 50), False, id="keys-without-older-rows", marks=pytest.mark.release),
         pytest.param(1, range(1), True, id="published-and-delayed", marks=pytest.mark.release),
     ],
@@ -145,7 +146,7 @@ def test_job_of_another_key_runs_before_the_relay_has_read_an_import(
     shop: Shop,
     node: NodeProcess,
     engine: sqlalchemy.Engine,
-    run_worker: Callable[[str], int],
+    run_worker: Callable[[str, str], int],
     *,
     imported_keys: int,
     new_keys: range,
@@ -167,8 +168,10 @@ def test_job_of_another_key_runs_before_the_relay_has_read_an_import(
         for number in range(IMPORTED_ROWS):
             enqueue(transaction, "imported", key=f"tenant {number * imported_keys // IMPORTED_ROWS}", delay=delay)
 
+    # Without an edit, the relay needs neither the import's jobs nor its keys.
+    counted = "imported" if new_keys else "tenant 0"
     with stalling_proxy(node, has_stalled) as proxy, ThreadPoolExecutor() as pool:
-        rows_read = pool.submit(run_worker, proxy.url)
+        rows_read = pool.submit(run_worker, proxy.url, counted)
         assert has_stalled.wait(START_MOST_S)
         with engine.begin() as connection:
             for number in new_keys:

@@ -120,8 +120,10 @@ for (const library of process.argv.slice(2)) {
       for (const [number, key] of keys.entries()) {
         await commit(value, { ...options, key, id: `${'"'.repeat(509)}{}${number}` });
       }
-      const listed = async () => (await outbox.store.keys(topic.name, Infinity)).flatMap(({ key }) => key ?? []);
+      const listed = async (text = '},"key":"') =>
+        (await outbox.store.keys(topic.name, [text], Infinity)).flatMap(({ key }) => key ?? []);
       assert.deepEqual(await listed(), keys);
+      for (const key of keys) assert.deepEqual(await listed(`},"key":${JSON.stringify(key)}`), [key]);
 
       for (const { nonce, job } of await sql("SELECT nonce, job FROM simpul_outbox")) {
         const { id, task, args, kwargs, ...fields } = JSON.parse(job);
