@@ -16,7 +16,7 @@ import pytest
 from simpul_server.raft.peers import listener
 from simpul_server.raft.peers.channel import GREETING, HELLO_BYTES_MAX, NONCE_BYTES, Answer, Hello
 from simpul_server.raft.peers.connection import Connection, Unreachable
-from simpul_server.raft.peers.listener import STRANGERS_MAX, Listener
+from simpul_server.raft.peers.listener import Listener
 from simpul_server.raft.peers.network import Network
 from simpul_server.tls.certificates import Certificates
 from tests.harness.in_process.local_listener import SECRET, bound, listen, network
@@ -281,6 +281,8 @@ async def test_a_listener_that_is_not_a_node_counts_as_unreachable(said: bytes) 
 async def test_unauthenticated_connections_are_closed_and_do_not_lock_nodes_out(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, *, has_tls: bool
 ) -> None:
+    strangers_max = 16  # both ends of all connections must fit into the 256 open files of macOS
+    monkeypatch.setattr(listener, "STRANGERS_MAX", strangers_max)
     node = Node()
     other = network(ME, node.url)
     if has_tls:
@@ -289,7 +291,7 @@ async def test_unauthenticated_connections_are_closed_and_do_not_lock_nodes_out(
         node.by.tls = other.tls = Certificates(certificate, key, str(tmp_path / "ca.pem"))
 
     async def crowd() -> list[Streams]:
-        return [await asyncio.open_connection("127.0.0.1", node.port) for _ in range(2 * STRANGERS_MAX)]
+        return [await asyncio.open_connection("127.0.0.1", node.port) for _ in range(2 * strangers_max)]
 
     async def expect_closed(*strangers: Streams) -> None:
         for reader, writer in strangers:
@@ -301,15 +303,15 @@ async def test_unauthenticated_connections_are_closed_and_do_not_lock_nodes_out(
         monkeypatch.setattr(listener, "PROVE_S", 0.1)
         await expect_closed(*await crowd())
         await eventually(lambda: not node.listener._open, "nothing of theirs to be kept")
-        await eventually(lambda: node.listener._counts.strangers >= 2 * STRANGERS_MAX, "all to be counted")
+        await eventually(lambda: node.listener._counts.strangers >= 2 * strangers_max, "all to be counted")
 
         monkeypatch.setattr(listener, "PROVE_S", 2 * DEADLINE_S)
         staying = await crowd()
         assert await node.connection(other).post(PATH, b"x", DEADLINE_S) == Answer("", b"x")
         loud = await asyncio.open_connection("127.0.0.1", node.port)
         loud[1].write(os.urandom(NONCE_BYTES) + (HELLO_BYTES_MAX + 1).to_bytes(4, "big") + bytes(100))
-        await expect_closed(loud, *staying[:STRANGERS_MAX])
-    await expect_closed(*staying[STRANGERS_MAX:])
+        await expect_closed(loud, *staying[:strangers_max])
+    await expect_closed(*staying[strangers_max:])
 
 
 async def test_nodes_stay_connected_during_a_rolling_secret_rotation() -> None:
