@@ -120,12 +120,15 @@ class Proxy:
 
     def heal(self) -> None:
         """Forward faithfully again. Connections that had bytes swallowed are reset: a stream has no holes."""
-        spoilt = bool(self._mute) or self._is_deaf
+        self._thread.call(self._heal())
+
+    async def _heal(self) -> None:
+        """Resets and unmutes in one iteration, so that no response that a test has muted passes in between."""
+        if self._mute or self._is_deaf:
+            await self._drop(links=True, subscriptions=True)
         self._refusing, self._delay_s, self._held, self._is_deaf = False, 0.0, lambda _: False, False
         self._mute.clear()
-        self._thread.call(self._notify())
-        if spoilt:
-            self.drop()
+        await self._notify()
 
     async def _drop(self, links: bool, subscriptions: bool) -> None:
         for connection in list(self._open):
