@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 import sqlalchemy
 from simpul import Simpul, TaskCall
+from simpul.outbox.rows import key_text
 from simpul.sqlalchemy import Outbox
 from simpul.sqlalchemy.store import SqlStore
 
@@ -61,7 +62,8 @@ def test_create_sql_makes_the_table_of_sqlalchemy(engine, outbox, typescript) ->
 def test_python_relays_a_row_of_typescript(sp, engine, outbox, typescript) -> None:
     outbox.table.create(engine)
     typescript("enqueue", "from typescript")
-    assert [row.key for row in SqlStore(engine, outbox.table).keys("from typescript", None)] == ["ada"]
+    listed = SqlStore(engine, outbox.table).keys("from typescript", [key_text("ada")], None)
+    assert [row.key for row in listed] == ["ada"]
     sp.task("from typescript", name="note")(lambda value, width: [value, width])
     with sp.running_workers():
         wait_until(lambda: count_rows(engine) == 0, "an empty outbox")
