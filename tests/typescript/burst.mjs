@@ -4,7 +4,18 @@ import { test } from "node:test";
 
 import { currentJob, Reject } from "simpul";
 
-import { client, closedAddress, gate, internals, KEEP, mockNode, NEVER, recordingLog, shorten } from "./helpers.mjs";
+import {
+  client,
+  closedAddress,
+  gate,
+  internals,
+  KEEP,
+  mockNode,
+  NEVER,
+  recordingLog,
+  shorten,
+  until,
+} from "./helpers.mjs";
 
 test("a burst runs children, parents, cleanups and jobs behind key_rate, and counts what it leaves", async (t) => {
   const [ledger, summaries] = [[], []];
@@ -51,6 +62,54 @@ test("a burst throws after a long outage", async (t) => {
   await assert.rejects(sp.runWorkers({ burst: true }), { code: "no_answer" });
   assert.deepEqual(worker.health().problems, ["stopped"]);
 });
+
+test("a burst does not read its topic while a function runs", async (t) => {
+  const { prototype } = internals("worker/burst").Burst;
+  const [checks, reads] = ["statesIfIdle", "readState"].map((method) => t.mock.method(prototype, method).mock);
+  const topic = client(t).sp.topic("burst reads");
+  await topic.publish(1);
+  const { sp } = client(t);
+  let readsDuringJob;
+  sp.topic("burst reads").worker(async () => {
+    for (const calls of [checks, reads]) calls.resetCalls();
+    await until(() => checks.callCount() > 2);
+    readsDuringJob = reads.callCount();
+  });
+  await sp.runWorkers({ burst: true });
+  assert.equal(readsDuringJob, 0);
+  assert.ok(reads.callCount() > 0);
+});
+
+const FAULTS = {
+  "its node is down": ({ socket }) => (socket.destroy(), NEVER),
+  "Redis is down": () => [503, { code: "store_unavailable", detail: "no Redis", retry: "later" }],
+  "a proxy has no node": () => [502, "<html>"],
+  "its key is revoked": () => [401, { code: "key_unknown", detail: "no such key", retry: "no" }],
+};
+
+for (const [fault, fail] of Object.entries(FAULTS)) {
+  test(`a burst whose slots are all busy gives up if ${fault}`, async (t) => {
+    shorten(t, "worker/burst", "OUTAGE_MS", 500);
+    shorten(t, "worker/burst", "REQUEST_TIMEOUT_MS", 1_000);
+    shorten(t, "transport/transport", "CLEANUP_TIMEOUT_MS", 100);
+    const { open: beginOutage, opened: outage } = gate();
+    let isFailing = false;
+    const deliveries = [{ id: "a", receipt: "r", attempt: 1, message: { data: 1 } }];
+    async function respond(request) {
+      if (request.path === "/queue/heartbeat") await outage;
+      if (isFailing) return fail(request);
+      return [200, request.path === "/queue/consume" ? deliveries.pop() : { refused: [] }];
+    }
+    const read = () => (isFailing ? "<html>" : { ready: 1, settings: {} });
+    const { sp } = client(t, { urls: (await mockNode(t, respond, read)).address });
+    sp.topic("t").worker(() => {
+      isFailing = true;
+      beginOutage();
+      return NEVER;
+    });
+    await assert.rejects(sp.runWorkers({ burst: true, timeoutMs: 0 }), { code: "not_a_node" });
+  });
+}
 
 test("a burst starts no job if the key lacks a scope for another topic", async (t) => {
   shorten(t, "worker/burst", "OUTAGE_MS", Infinity);

@@ -20,6 +20,11 @@ export class Health {
 
   constructor(private readonly stopping: AbortSignal) {}
 
+  /** False if the nodes refuse the worker's key. */
+  get isLive(): boolean {
+    return this.unauthenticated.size === 0;
+  }
+
   isOk(reporter: Reporter): boolean {
     return !this.problems.has(reporter);
   }
@@ -38,6 +43,6 @@ export class Health {
   snapshot(): WorkerHealth {
     if (this.stopping.aborted) return { live: true, ready: false, problems: ["stopped"] };
     const problems = [...new Set(this.problems.values())].sort();
-    return { live: this.unauthenticated.size === 0, ready: problems.length === 0, problems };
+    return { live: this.isLive, ready: problems.length === 0, problems };
   }
 }

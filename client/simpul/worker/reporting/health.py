@@ -43,6 +43,11 @@ class Health:
         self._has_authenticated = False
         self._first_401_at = math.inf
 
+    @property
+    def is_live(self) -> bool:
+        """False if the nodes refuse the key of a worker."""
+        return not self._unauthenticated
+
     def is_ok(self, reporter: object) -> bool:
         return reporter not in self._problems
 
