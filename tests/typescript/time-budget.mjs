@@ -5,7 +5,7 @@ import { setImmediate as nextIteration } from "node:timers/promises";
 
 import { currentJob, Reject } from "simpul";
 
-import { client, closedAddress, gate, internals, KEEP, range, shorten, until } from "./helpers.mjs";
+import { client, closedAddress, gate, internals, KEEP, mockNode, NEVER, range, shorten, until } from "./helpers.mjs";
 
 let topics = 0;
 
@@ -172,6 +172,56 @@ test("a burst throws at its budget if no node has responded", async (t) => {
   const { sp } = client(t, { urls: await closedAddress() });
   sp.topic("t").worker(assert.fail);
   await assert.rejects(sp.runWorkers({ burst: true, stopAfterMs: 50 }), { code: "no_answer" });
+});
+
+/** Runs a worker without `burst` against a mock. Resolves once the first fetch has arrived there. */
+async function runUntilFirstFetch(t, respond, before = () => {}) {
+  shorten(t, "transport/transport", "CLEANUP_TIMEOUT_MS", 100);
+  shorten(t, "worker/budget", "CHECK_EVERY_MS", 5);
+  let hasEnded = false;
+  t.mock.getter(internals("worker/budget").Budget.prototype, "hasEnded", () => hasEnded);
+  const { address, requests } = await mockNode(t, respond, () => "<html>");
+  const { sp } = client(t, { urls: address });
+  await before(sp);
+  sp.topic("t").worker(assert.fail);
+  const running = sp.runWorkers({ stopAfterMs: 600_000 });
+  await until(() => requests.some(({ path }) => path === "/queue/consume"));
+  return { address, running, endBudget: () => void (hasEnded = true) };
+}
+
+const NOT_NODES = { hangs: NEVER, "is a web site": [200, "<html>"], "is a proxy without a route": [404, "<html>"] };
+
+for (const [kind, response] of Object.entries(NOT_NODES)) {
+  test(`a worker throws at its budget if the server at its address ${kind}`, async (t) => {
+    const { address, running, endBudget } = await runUntilFirstFetch(t, () => response);
+    endBudget();
+    await assert.rejects(running, { code: "no_answer", detail: new RegExp(`${address} within its stopAfterMs`) });
+  });
+}
+
+test("a worker returns after its budget if a node responded before an outage", async (t) => {
+  const respond = ({ path }) => (path === "/cache/put" ? [200, {}] : NEVER);
+  const { running, endBudget } = await runUntilFirstFetch(t, respond, (sp) => sp.cache.put("key", 1));
+  endBudget();
+  assert.equal(await running, undefined);
+});
+
+test("a worker without a response returns if a signal follows its budget", async (t) => {
+  const { running, endBudget } = await runUntilFirstFetch(t, () => NEVER);
+  t.mock.method(internals("worker/dispatcher").Dispatcher.prototype, "drain", () => {
+    process.kill(process.pid, "SIGTERM");
+    return NEVER;
+  });
+  endBudget();
+  assert.equal(await running, undefined);
+});
+
+test("a budget that ends before the first response is no error", async (t) => {
+  for (const stopAfterMs of [1e-6, 1]) {
+    const { sp } = client(t);
+    sp.topic("budget short").worker(assert.fail);
+    assert.equal(await sp.runWorkers({ stopAfterMs }), undefined);
+  }
 });
 
 test("a budget that is not above 0 is refused, and the workers stop", async (t) => {

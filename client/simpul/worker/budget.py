@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 
 from simpul.common.clock import steady_s
+from simpul.error import NoAnswer
 
 _CHECK_EVERY_S = 1.0
 """The timers of an event loop do not count the time for which the machine was suspended."""
@@ -39,6 +40,14 @@ class Budget:
             yield finish
         finally:
             watching.cancel()
+
+
+def no_response_error(urls: Sequence[str]) -> NoAnswer:
+    """The error for a budget that has ended before any node responded to a client."""
+    return NoAnswer(
+        f"No node has responded to the worker at {', '.join(urls)} within its stop_after, so it has run no job.",
+        "Check that the nodes are running, and that this program can reach their addresses.",
+    )
 
 
 async def _set_at(ends_at: float, stop: asyncio.Event, finish: asyncio.Event) -> None:

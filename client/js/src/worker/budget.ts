@@ -4,11 +4,13 @@
  */
 
 import { now, sleep } from "../common/clock";
+import { SimpulError } from "../common/errors";
 
 /** Timers do not count the time for which the machine was suspended. */
 export const CHECK_EVERY_MS = 1_000;
 
 export interface BudgetWorker {
+  readonly hasBegunToFetch: boolean;
   limit(budget: Budget): void;
   drain(): Promise<void>;
 }
@@ -32,4 +34,13 @@ export class Budget {
       await sleep(Math.min(this.endsAt - now(), CHECK_EVERY_MS), signal);
     }
   }
+}
+
+/** The error for a budget that has ended before any node responded to a client. */
+export function noResponseError(urls: readonly string[]): SimpulError {
+  return new SimpulError(
+    "no_answer",
+    `No node has responded to the worker at ${urls.join(", ")} within its stopAfterMs, so it has run no job.`,
+    "Check that the nodes are running, and that this program can reach their addresses.",
+  );
 }

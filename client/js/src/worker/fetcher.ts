@@ -29,6 +29,8 @@ export class Fetcher {
   /** The request whose response has not arrived. A repeat of it returns the same messages. */
   private pending: { max: number; request_id: string; requestedAt: number } | undefined;
   private readonly abandoned = new AbortController();
+  /** Whether a fetch has ever begun. */
+  hasBegun = false;
   /** That of the last request. */
   error: SimpulError | undefined;
 
@@ -43,6 +45,7 @@ export class Fetcher {
 
   /** Waits for up to `count` messages. Undefined after an error, which it logs. */
   async fetch(count: number): Promise<Fetched | undefined> {
+    this.hasBegun = true;
     this.pending ??= { max: Math.min(count, BATCH_MAX), request_id: newRequestId(), requestedAt: leaseNow() };
     try {
       const waitMs = this.health.isOk("fetcher") ? WAIT_MS : FIRST_WAIT_MS;

@@ -5,6 +5,7 @@ import signal
 import pytest
 
 from tests.client.worker.program.shop import Shop, log_at_exit
+from tests.harness.support import free_port
 
 pytestmark = pytest.mark.slow
 
@@ -92,3 +93,29 @@ def test_run_workers_with_a_budget_stops_on_sigterm_without_such_a_handler(shop:
 
 def test_command_refuses_a_budget_of_zero(shop: Shop) -> None:
     assert "is not above 0 seconds" in log_at_exit(shop.start(PROGRAM, "--stop-after 0"), 2)
+
+
+WRONG_ADDRESS = """
+from simpul.worker import worker
+from simpul.worker.pipeline.fetcher import Fetcher
+from simpul.worker.reporting import heartbeat
+
+worker.LAST_ACK_S = heartbeat.RELEASE_TIMEOUT_S = 0.1
+lost = Simpul(os.environ["WRONG_URL"])
+lost.task("lost", name="note")(note)
+fetch = Fetcher.fetch
+
+async def fetch_and_end_budget(self, count):
+    if self._topic.name == "lost":
+        clock.moved_s.advance(1000)
+    return await fetch(self, count)
+
+Fetcher.fetch = fetch_and_end_budget
+"""
+
+
+def test_command_exits_with_1_if_one_of_its_clients_has_reached_no_node(shop: Shop) -> None:
+    url = f"http://127.0.0.1:{free_port()}"
+    log = log_at_exit(shop.start(PROGRAM + WRONG_ADDRESS, "--stop-after 1000", WRONG_URL=url), 1)
+    assert f"{url} within its stop_after" in log
+    assert "Traceback" not in log

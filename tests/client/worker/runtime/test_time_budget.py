@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import signal
 import socket
 import threading
 from collections.abc import Callable
@@ -17,6 +18,7 @@ from simpul.worker import budget
 from simpul.worker.worker import running as running_workers
 
 from tests.client.worker.running import until
+from tests.harness.network.scripted_server import SILENCE, ScriptedServer, response
 from tests.harness.support import DEADLINE_S, free_port, wait_until
 
 pytestmark = pytest.mark.slow
@@ -319,6 +321,62 @@ def test_burst_raises_at_its_budget_if_no_node_has_responded(node):
             sp.task("topic", name="print")(print)
             with pytest.raises(NoAnswer, match="within its stop_after"):
                 sp.run_workers(burst=True, stop_after=0.05)
+
+
+@pytest.fixture
+def quick_stop(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A stopping worker soon gives up on a node that does not respond."""
+    for setting in ("worker._LAST_RESPONSE_S", "worker.LAST_ACK_S", "reporting.heartbeat.RELEASE_TIMEOUT_S"):
+        monkeypatch.setattr(f"simpul.worker.{setting}", 0.01)
+
+
+async def run_until_first_fetch(asp: AsyncSimpul, server: ScriptedServer) -> asyncio.Task[None]:
+    asp.task("topic", name="sleep")(asyncio.sleep)
+    running = asyncio.create_task(asp.run_workers(stop_after=BUDGET_S))
+    await until(lambda: any(request.path == "/queue/consume" for request in server.requests), "the first fetch")
+    return running
+
+
+@pytest.mark.usefixtures("quick_stop")
+@pytest.mark.parametrize(
+    "reply",
+    [SILENCE, response(b"<html>"), response(b"<html>", status="404 Not Found"), b"SSH-2.0-OpenSSH\r\n\r\n"],
+    ids=["hangs", "web site", "proxy without a route", "other protocol"],
+)
+async def test_worker_raises_at_its_budget_if_no_node_has_responded(reply, end_budget):
+    with ScriptedServer(lambda _: reply) as server:
+        async with AsyncSimpul(server.url) as asp:
+            running = await run_until_first_fetch(asp, server)
+            end_budget()
+            with pytest.raises(NoAnswer, match=f"{server.url} within its stop_after"):
+                await running
+
+
+@pytest.mark.usefixtures("quick_stop")
+async def test_worker_returns_after_its_budget_if_a_node_responded_before_an_outage(end_budget):
+    with ScriptedServer(lambda request: response() if request.path == "/cache/put" else SILENCE) as server:
+        async with AsyncSimpul(server.url, timeout=DEADLINE_S) as asp:
+            await asp.put("key", 1)
+            running = await run_until_first_fetch(asp, server)
+            end_budget()
+            assert await running is None
+
+
+@pytest.mark.usefixtures("quick_stop")
+async def test_worker_without_a_response_returns_if_a_signal_follows_its_budget(end_budget):
+    with ScriptedServer(lambda _: SILENCE) as server:
+        async with AsyncSimpul(server.url) as asp:
+            running = await run_until_first_fetch(asp, server)
+            end_budget()
+            signal.raise_signal(signal.SIGTERM)
+            assert await running is None
+
+
+@pytest.mark.parametrize("seconds", [1e-6, 0.001])
+def test_budget_that_ends_before_the_first_response_is_no_error(nodes, name, seconds):
+    with Simpul(nodes[0].url) as sp:
+        sp.task(name(), name="print")(print)
+        assert sp.run_workers(stop_after=seconds) is None
 
 
 @pytest.mark.parametrize("seconds", [0, -1, timedelta(0)])
