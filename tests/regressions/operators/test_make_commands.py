@@ -32,3 +32,13 @@ def test_make_test_all_needs_no_linux_namespaces_and_passes_args_only_to_pytest(
 @pytest.mark.parametrize(("target", "version"), [("test-middle-pythons", "3.12"), ("test-newest-python", "3.14")])
 def test_dry_run_shows_the_pytest_command_of_another_python(dry_run, target, version):
     assert any(command.startswith(f"build/venv-{version}/bin/python -m pytest") for command in dry_run(target))
+
+
+@pytest.mark.parametrize(("target", "listed"), [("help", "make run"), ("help-all", "make chaos")])
+def test_help_works_from_another_folder(release, tmp_path, target, listed):
+    """0.17.0 did not find the included files."""
+    makefile = (release.tree if release else ROOT) / "Makefile"
+    env = {"PATH": os.environ["PATH"]}
+    done = subprocess.run(["make", "-f", makefile, target], cwd=tmp_path, env=env, capture_output=True, check=False)
+    assert (done.returncode, done.stderr) == (0, b"")
+    assert listed in done.stdout.decode()
