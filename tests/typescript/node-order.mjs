@@ -5,8 +5,9 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { test } from "node:test";
 
-import { HANG_MS, internals, listen, range } from "./helpers.mjs";
+import { client, HANG_MS, internals, listen, range } from "./helpers.mjs";
 
+const { INTERRUPTED, TIMED_OUT } = internals("transport/attempt");
 const { Nodes } = internals("transport/nodes");
 const URLS = ["http://n1", "http://n2", "http://n3"];
 const [AVOIDED_MS, SILENT_MS, DEMOTED_MS] = [5_000, 15_000, 600_000];
@@ -63,10 +64,34 @@ test("a client returns only after a 200", (t) => {
   assert.equal(refresh(nodes), first);
 });
 
-test("clients spread over new nodes whose proxies close /readyz", () => {
-  const used = (readiness) => new Set(range(100).map(() => refresh(new Nodes([URLS[0]], console), { readiness }))).size;
-  assert.deepEqual([401, 403, 404, 503].map(used), [3, 3, 3, 1]);
-});
+// `outcomes` are those of all requests to the preferred node.
+for (const [outcomes, isNew, hasMoved] of [
+  [[200], true, true],
+  ...[400, 401, 403, 404, 429, "it closed the connection"].map((closed) => [[closed, 200], true, true]),
+  [[403, 403], true, false],
+  [[404, 502], true, false],
+  [["connection refused", "connection refused"], true, false],
+  [[503], true, false],
+  [[TIMED_OUT], true, false],
+  [[INTERRUPTED], true, false],
+  [[403], false, false],
+]) {
+  test(`a client ${hasMoved ? "moves" : "stays"} after ${outcomes} from a ${isNew ? "new" : "known"} node`, async (t) => {
+    const [preferred, current] = URLS;
+    const { transport } = client(t, { urls: isNew ? [current] : [current, preferred] }).sp.context;
+    transport.nodes.current = current;
+    transport.nodes.order.demote(current);
+    const paths = [];
+    t.mock.method(transport, "getInBackground", async (url, path) => {
+      if (url === current) return { status: 200, text: JSON.stringify({ nodes: [{ url: preferred }, { url }] }) };
+      const outcome = outcomes[paths.push(path) - 1];
+      return typeof outcome === "number" ? { status: outcome } : { reason: outcome };
+    });
+    await transport.refreshNodes(current, "/cache/put");
+    assert.deepEqual(paths, ["/readyz", "/nodes"].slice(0, outcomes.length));
+    assert.equal(transport.nodes.choose(), hasMoved ? preferred : current);
+  });
+}
 
 for (const fail of ["failed", "timedOut"]) {
   test(`a client stays if a request has ${fail} at the first node during the probe`, (t) => {

@@ -5,14 +5,18 @@ import os
 import pickle
 from collections import Counter
 from collections.abc import Callable, Sequence
+from types import SimpleNamespace
 
 import pytest
-from simpul import Simpul
+from simpul import AsyncSimpul, Simpul
 from simpul.common import clock
+from simpul.transport.call import LIST_NODES, Call
 from simpul.transport.node_order import DEMOTED_S
 from simpul.transport.nodes import AVOIDED_S, SILENT_S, Nodes
+from simpul.transport.response_errors import ConnectionFailed
 from simpul.transport.wire import IDLE_S
 
+from tests.client.either_client import for_client
 from tests.harness.forking import forks_with_threads
 from tests.harness.network.scripted_server import ScriptedServer, response
 from tests.harness.support import DEADLINE_S, wait_until
@@ -72,9 +76,47 @@ def test_client_returns_only_after_a_200(advance, status: int) -> None:
     assert refresh(nodes) == first
 
 
-@pytest.mark.parametrize(("status", "used"), [(401, URLS), (403, URLS), (404, URLS), (503, URLS[:1])])
-def test_clients_spread_over_new_nodes_whose_proxies_close_readyz(status: int, used: list[str]) -> None:
-    assert {refresh(Nodes(URLS[:1]), readiness=status) for _ in range(100)} == set(used)
+@pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
+@pytest.mark.parametrize(
+    ("outcomes", "is_new", "has_moved"),
+    [
+        ([200], True, True),
+        *(([closed, 200], True, True) for closed in (400, 401, 403, 404, 429, ConnectionResetError())),
+        ([403, 403], True, False),
+        ([404, 502], True, False),
+        ([ConnectionRefusedError(), ConnectionRefusedError()], True, False),
+        ([503], True, False),
+        ([TimeoutError()], True, False),
+        ([403], False, False),
+    ],
+    ids=str,
+)
+async def test_new_node_whose_proxy_closes_readyz_must_respond_to_nodes(
+    monkeypatch: pytest.MonkeyPatch, kind: type, outcomes: list[int | OSError], is_new: bool, has_moved: bool
+) -> None:
+    """`outcomes`: those of all requests to the preferred node."""
+    preferred, current = URLS[:2]
+    pending, paths = [*outcomes], []
+
+    def send(url: str, call: Call, *_: object) -> tuple[int, None, bytes]:
+        if url == current:
+            return 200, None, json.dumps({"nodes": [{"url": preferred}, {"url": current}]}).encode()
+        paths.append(call.path)
+        outcome = pending.pop(0)
+        if isinstance(outcome, OSError):
+            raise ConnectionFailed(outcome, was_reused=False, was_sent=False)
+        return outcome, None, b""
+
+    client = kind([current] if is_new else [current, preferred])
+    client._nodes._current = current
+    client._nodes._order.demote(current)
+    if kind is Simpul:
+        monkeypatch.setattr(client._connections, "send", send)
+        client._refresh_nodes(LIST_NODES)
+    else:
+        await client._refresh_nodes(SimpleNamespace(send=for_client(client, send)), LIST_NODES)
+    assert paths == ["/readyz", "/nodes"][: len(outcomes)]
+    assert client._nodes.choose() == (preferred if has_moved else current)
 
 
 @pytest.mark.parametrize("fail", [Nodes.failed, Nodes.timed_out])
