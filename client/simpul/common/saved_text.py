@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import codecs
 import json
+import re
 from collections.abc import Iterable, Iterator
 from itertools import chain
 from pathlib import Path
@@ -14,6 +15,8 @@ MARK = "\ufeff"
 """The byte order mark."""
 _DETECTION_BYTES = 4
 """How many bytes are needed to detect the Unicode encoding."""
+_NAMES_FROM_FIND = re.compile(rb"([^\0])\0\1/")
+"""The beginning of the output of `find . -print0`, whose second byte is NUL, as in UTF-16."""
 
 
 class NotUnicode(ValueError):
@@ -29,7 +32,7 @@ class NotUnicode(ValueError):
 def text_of(data: bytes) -> str:
     """The text without a byte order mark. Raises NotUnicode."""
     try:
-        return data.decode(json.detect_encoding(data))
+        return data.decode(_encoding_of(data))
     except UnicodeDecodeError as error:
         raise NotUnicode(error) from None
 
@@ -57,7 +60,7 @@ def arriving_lines(chunks: Iterable[bytes], *, keeps_blank: bool = False) -> Ite
     chunks, first = iter(chunks), b""
     while len(first) < _DETECTION_BYTES and b"\n" not in first and (chunk := next(chunks, b"")):
         first += chunk
-    decoder = codecs.getincrementaldecoder(json.detect_encoding(first))()
+    decoder = codecs.getincrementaldecoder(_encoding_of(first))()
     rest, count = "", 0
     for chunk in chain([first], chunks, [b""]):
         try:
@@ -75,3 +78,7 @@ def arriving_lines(chunks: Iterable[bytes], *, keeps_blank: bool = False) -> Ite
         # Each of several joined files may begin with a mark.
         if filled := [line.removeprefix(MARK).rstrip("\r") for line in lines if keeps_blank or trimmed(line)]:
             yield filled
+
+
+def _encoding_of(beginning: bytes) -> str:
+    return "utf-8" if _NAMES_FROM_FIND.match(beginning) else json.detect_encoding(beginning)

@@ -83,6 +83,27 @@ def test_json_on_several_lines_is_published_by_line_with_one_warning(sp: Simpul,
     assert [message.data for message in topic.peek()] == ["[", "  1,", 2, "]", "[3,", "4]"]
 
 
+@pytest.mark.parametrize("names", [".\0./a.log\0./é\0", "a\0a/b\0", "./a\0./b\0", "./line\nend\0"])
+def test_names_from_find_print0_are_stored_unchanged_with_one_warning(sp: Simpul, name: Name, names: str) -> None:
+    topic = sp.topic(name())
+    (warning,) = warnings_of("queue", "publish", topic.name, stdin=names).splitlines()
+    assert "xargs -0" in warning
+    assert [message.data for message in topic.peek()] == names.split("\n")
+    assert warnings_of("cache", "put", topic.name, stdin=names) == ""
+    assert sp.get(topic.name) == names
+
+
+@pytest.mark.slow
+def test_advice_for_find_print0_publishes_each_name(sp: Simpul, name: Name, tmp_path: Path) -> None:
+    topic = sp.topic(name())
+    for file in ("a b", "line\nend"):
+        (tmp_path / file).touch()
+    advice = warnings_of("queue", "publish", name(), stdin="./a\0").strip().rpartition("write: ")[2]
+    line = advice.replace("...", ". -type f").replace("TOPIC", topic.name)
+    assert shell(f"cd {tmp_path} && {line}").stderr == ""
+    assert sorted(message.data for message in topic.peek()) == ["./a b", "./line\nend"]
+
+
 @pytest.mark.slow
 def test_signal_warns_of_pending_input_and_leaves_it_unread(sp: Simpul, name: Name) -> None:
     job = sp.enqueue(name(), "approve")
