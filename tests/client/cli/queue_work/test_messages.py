@@ -130,7 +130,7 @@ def test_unwritable_standard_error_changes_no_outcome(work: Work, redirect: str)
 @pytest.mark.parametrize(
     ("program", "code", "text"),
     [
-        ("./no-interpreter", 127, "No such file"),
+        ("./no-interpreter", 127, "its first line ends with CRLF"),
         ("./not-executable", 126, "Permission denied"),
         ("./other-cpu", 126, "Exec format error"),
         ("echo a b", 127, "To run a line in a shell: simpul queue work"),
