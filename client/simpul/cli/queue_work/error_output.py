@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import select
 import subprocess
 import sys
@@ -11,15 +12,19 @@ import time
 from contextlib import suppress
 from typing import IO, cast
 
-from simpul.api_types import TRACEBACK_CHARS_MAX
 from simpul.cli.pipes import pending_bytes
 from simpul.common.process import start_thread
 
 _STDERR = 2
 _READ_BYTES = 1 << 16
 _POLL_S = 0.02
-_TAIL_BYTES = 4 * TRACEBACK_CHARS_MAX
-"""A character has up to four bytes."""
+_TAIL_BYTES = 1 << 16
+"""More than a stored traceback, because Node.js prints all fields of an error after the line with its cause."""
+_TERMINAL_CODES = re.compile(
+    r"\x1b\[[0-9;:?]*[A-Za-z]"  # colours, and movements of the cursor
+    r"|\x1b\(B"  # a part of `tput sgr0`
+    r"|\x1b\]8;[^\x07\x1b\n]*(?:\x07|\x1b\\)"  # the beginning or end of a link
+)
 
 
 class ErrorOutput:
@@ -36,14 +41,15 @@ class ErrorOutput:
         self._thread = start_thread("simpul-command-errors", self._run)
 
     def finish(self) -> str:
-        """Call this when the command has ended. Waits for what it has written, and returns the end of that.
+        """Call this when the command has ended. Waits for what it has written, and returns the end of that,
+        without colour codes.
 
         This does not wait for the end of the pipe, which a background process may keep open for ever.
         """
         self._has_command_ended = True
         if self._thread is not None:
             self._is_complete.wait()
-        return self._tail.decode(errors="replace").strip()[-TRACEBACK_CHARS_MAX:]
+        return _TERMINAL_CODES.sub("", self._tail.decode(errors="replace")).strip()
 
     def _run(self) -> None:
         try:

@@ -1,0 +1,37 @@
+"""Which line of a command's standard error becomes the error of its message."""
+
+import tomllib
+from pathlib import Path
+
+import pytest
+from simpul.cli.queue_work.failure_cause import cause_in
+
+REPORTS = tomllib.loads(Path(__file__).with_name("error_reports.toml").read_text(encoding="utf-8"))
+
+
+@pytest.mark.parametrize("runtime", REPORTS)
+def test_cause_is_found_in_the_report_of_a_runtime(runtime: str) -> None:
+    errors, cause = REPORTS[runtime]["errors"].strip(), REPORTS[runtime]["cause"]
+    assert cause_in(errors) == cause
+    assert cause_in(errors.replace("\n", "\r\n")) == cause
+    assert cause_in(f"Error: an earlier one\n    at retry (/srv/job.js:1:2)\n{errors}") == cause
+    assert cause_in(f"{errors}\nthe import has failed") == "the import has failed"
+
+
+@pytest.mark.parametrize(
+    "errors",
+    [
+        "Node.js v20.20.2",
+        'Error: slow\n{\n  "error": "quota"\n}',
+        "Error: invalid order\n    at least one item is needed (got 0)",
+        "gzip: bad input\nexit status 2",
+    ],
+)
+def test_last_line_stays_if_the_text_only_resembles_a_report(errors: str) -> None:
+    assert cause_in(errors) == errors.splitlines()[-1]
+
+
+def test_long_cause_is_cut_to_300_characters() -> None:
+    line = "Can't locate Shop.pm in @INC (@INC contains:" + " /usr/share/perl5" * 30 + ") at job.pl line 1."
+    assert cause_in(line) == line[:300]
+    assert cause_in(f"{line}\nBEGIN failed--compilation aborted at job.pl line 1.") == line[:300]
