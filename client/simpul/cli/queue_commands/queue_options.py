@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
     from simpul.queue.topic_status import TopicStatus
 
-_UNKNOWN = "simpul: {} has no messages and no settings: check its name."
+UNKNOWN_TOPIC_HINT = "{} has no messages and no settings: check its name."
 _ELSEWHERE = (
     "simpul: this applies to the topic {} itself. It has subscriptions, which you select with --subscription: {}"
 )
@@ -68,14 +68,19 @@ def status_for_hint(source: Topic) -> TopicStatus | None:
 
     A hint must neither change a command's exit code nor make it wait for retries.
     """
+    try:
+        return status_without_retries(source)
+    except SimpulError:
+        return None
+
+
+def status_without_retries(source: Topic) -> TopicStatus:
+    """The topic's status. Raises SimpulError if it cannot be read at once."""
     from simpul.queue.topic_settings import read_topic  # noqa: PLC0415
     from simpul.queue.topic_status import status_of  # noqa: PLC0415
 
     request = read_topic(source.name, source.subscription).as_optional()
-    try:
-        return status_of(source._client._call(request).body)
-    except SimpulError:
-        return None
+    return status_of(source._client._call(request).body)
 
 
 def warn_if_wrong_topic(name: str, status: TopicStatus) -> None:
@@ -83,7 +88,7 @@ def warn_if_wrong_topic(name: str, status: TopicStatus) -> None:
     subscriptions.
     """
     if not status.exists:
-        echo(_UNKNOWN.format(name), err=True)
+        echo(f"simpul: {UNKNOWN_TOPIC_HINT.format(name)}", err=True)
     if status.subscriptions:
         echo(_ELSEWHERE.format(name, ", ".join(status.subscriptions)), err=True)
 
