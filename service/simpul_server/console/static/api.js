@@ -1,6 +1,7 @@
 // Requests to this node with the key of its user.
 
 import { BASE } from "./base-url.js";
+import { escapedJson } from "./escapes.js";
 
 const KEY = "simpul-key";
 const NUMBER_OR_TEXT = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
@@ -37,7 +38,7 @@ export function parse(text) {
 
 export function stringify(value, indent) {
   const marked = JSON.stringify(value, (_, item) => (item instanceof Exact ? MARK + item.text : item), indent);
-  return marked.replace(new RegExp(`"${MARK}([^"]*)"`, "g"), "$1");
+  return escapedJson(marked.replace(new RegExp(`"${MARK}([^"]*)"`, "g"), "$1"));
 }
 
 /** An error response from a node. */

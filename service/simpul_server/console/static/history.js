@@ -3,6 +3,7 @@
 // An event has a `kind`, and perhaps a `name`, a `state`, `details` and its time `atMs`. That of a `step` may have its `lengthMs`.
 
 import { html, useState } from "./vendor/htm-preact.js";
+import { escaped } from "./escapes.js";
 import { JobLink, Json, Link, Problem, Whole, count, duration, moment, pathOf, plural, preciseDuration, useLive } from "./parts.js";
 import { CHILDREN_SHOWN, childId, loadChildren, loadCleanups, originOf } from "./relatives.js";
 import { Rerun } from "./rerun.js";
@@ -149,7 +150,7 @@ function Event({ event: { kind, name, state, atMs, lengthMs, details = [] }, act
     <span class="subject">${kind} ${name && html`<strong><${Whole}>${name}<//></strong>`}</span>
     <span class="length" title="Duration">${lengthMs !== undefined && preciseDuration(lengthMs)}</span>
     <time>${atMs && moment(atMs)}</time>
-    <div class="details">${details.filter(Boolean).map((detail) => html`<div>${detail}</div>`)}</div>
+    <div class="details">${details.filter(Boolean).map((detail) => html`<div>${escaped(detail)}</div>`)}</div>
     ${action && html`<div class="action">${action}</div>`}
   </li>`;
 }

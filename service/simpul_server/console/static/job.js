@@ -2,6 +2,7 @@
 
 import { html } from "./vendor/htm-preact.js";
 import { parse, post, stringify } from "./api.js";
+import { escaped } from "./escapes.js";
 import { Hints } from "./hints.js";
 import { Cancel } from "./cancel.js";
 import { failedStepOf, unstoredFailedStepOf } from "./failed-step.js";
@@ -61,7 +62,7 @@ function Status({ job }) {
     (isDead || isRetried) && failedStepOf(job),
     missedSignal,
   ];
-  return html`<div role="status" class=${tone}>${sentences.filter(Boolean).join(" ")}${error && html`<${Excerpt}>${error}<//>`}</div>`;
+  return html`<div role="status" class=${tone}>${escaped(sentences.filter(Boolean).join(" "))}${error && html`<${Excerpt}>${error}<//>`}</div>`;
 }
 
 const code = (text) => html`<code><${Whole}>${text}<//></code>`;
@@ -86,7 +87,7 @@ function Facts({ about, job }) {
     ["Attempts", String(job.attempts ?? 0)],
     ["Last attempt", job.delivered_ms && moment(job.delivered_ms)],
     ["Worker", job.consumer && code(job.consumer)],
-    ["Reason", failureOf(job).reason],
+    ["Reason", escaped(failureOf(job).reason)],
   ];
   return html`<dl class="facts">${facts.filter(([, value]) => value).map(([title, value]) => html`<dt>${title}</dt><dd>${value}</dd>`)}</dl>`;
 }

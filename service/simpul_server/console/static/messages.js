@@ -2,6 +2,7 @@
 
 import { html, useMemo, useState } from "./vendor/htm-preact.js";
 import { post, stringify } from "./api.js";
+import { escaped } from "./escapes.js";
 import { Hints, withHints } from "./hints.js";
 import { Cancel } from "./cancel.js";
 import { ACTIONS, Action, Excerpt, JobLink, Json, Name, Problem, Table, TopicLink, duration, moment, plural, preciseDuration, titleOf, useCursor, useLive } from "./parts.js";
@@ -51,7 +52,7 @@ const previewOf = (data) => stringify(data).slice(0, PAYLOAD_SHOWN + 1)
 /** A job's call, or a message's data in one line or wrapped over several. It opens to the whole message. */
 function Payload({ row: { call, message }, isWrapped }) {
   const [isOpen, setOpen] = useState(false);
-  const text = useMemo(() => call ?? previewOf(message.data), [message]);
+  const text = useMemo(() => escaped(call) ?? previewOf(message.data), [message]);
   const isCut = call ? call.endsWith("…") : text.length > PAYLOAD_SHOWN;
   return html`<details onToggle=${(event) => setOpen(event.target.open)}><summary class=${`payload${call ? " call" : ""}${call || isWrapped ? " wrapped" : ""}`}>${isCut ? html`${text.slice(0, PAYLOAD_SHOWN - 1)}… <u>Show all</u>` : text}</summary>
     ${isOpen && html`<${Json} value=${message} />`}</details>`;
@@ -187,11 +188,11 @@ function timeOf(state, row, nowMs) {
   if (state === "inflight") return html`${duration(nowMs - row.delivered_ms)}<small>on <${Name}>${row.consumer}<//></small>`;
   if (state !== "delayed") return moment(row.message.ts * 1000);
   const waits = waitsOf(row.waits, nowMs);
-  if (waits) return html`<div class="wait">${waits}</div>`;
+  if (waits) return html`<div class="wait">${escaped(waits)}</div>`;
   const retryError = retryErrorOf(row);
   const due = `${retryError ? "Retry" : "Due"}\u00a0in\u00a0${duration(row.until_ms - nowMs)}`;
   // An error that the node knows has its own column.
-  return retryError && !row.error ? html`${due}<small class="wait">${retryError}</small>` : due;
+  return retryError && !row.error ? html`${due}<small class="wait">${escaped(retryError)}</small>` : due;
 }
 
 function stateOf(row, nowMs) {

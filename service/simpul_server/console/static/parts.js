@@ -1,9 +1,10 @@
 // Components and helpers that several pages share.
 
-import { html, useCallback, useEffect, useRef, useState } from "./vendor/htm-preact.js";
+import { html, useCallback, useEffect, useLayoutEffect, useRef, useState } from "./vendor/htm-preact.js";
 import uPlot from "./vendor/uplot.js";
 import { BASE } from "./base-url.js";
 import { Exact, Refusal, stringify } from "./api.js";
+import { escaped } from "./escapes.js";
 
 export const EVERY_MS = 2000;
 const SPAN_S_MIN = 600;
@@ -98,20 +99,21 @@ export const pathOfJob = (topic, id) => pathOf(topic, "job", id);
 export const titleOf = (topic) => (topic.subscription ? `${topic.topic} (${topic.subscription})` : topic.topic);
 
 /** A name or id in one line. A long one loses its middle, because ids often differ only at their end. */
-export function Name({ children: text = "–" }) {
+export function Name({ children: name = "–" }) {
+  const text = escaped(name);
   if (!(text?.length > NAME_SHOWN)) return html`<span class="name">${text ?? "–"}</span>`;
   const { index } = LAST_WORDS.exec(text) ?? /.{0,8}$/su.exec(text);
   return html`<span class="name" title=${text}><span>${text.slice(0, index)}</span>${text.slice(index)}</span>`;
 }
 
 /** A whole text. Its long paths and dotted names may break after their marks. */
-export const Whole = ({ children: text }) => text.split(/(\S{24,})/).map((part, at) => (at % 2 ? part.split(AFTER_MARKS).map((item) => [item, html`<wbr />`]) : part));
+export const Whole = ({ children: text }) => escaped(text).split(/(\S{24,})/).map((part, at) => (at % 2 ? part.split(AFTER_MARKS).map((item) => [item, html`<wbr />`]) : part));
 
 export const TopicLink = ({ topic, state }) => html`<${Link} to=${state ? pathOf(topic, state) : pathOf(topic)}><${Name}>${titleOf(topic)}<//><//>`;
 export const JobLink = ({ topic, id }) => html`<${Link} to=${pathOfJob(topic, id)}><code><${Name}>${id}<//></code><//>`;
 
 /** The first lines of an error. They break between words only. */
-export const Excerpt = ({ children: text }) => (text ? html`<div class="excerpt" title=${text}><${Whole}>${text.slice(0, EXCERPT_MAX)}<//></div>` : "–");
+export const Excerpt = ({ children: text }) => (text ? html`<div class="excerpt" title=${escaped(text)}><${Whole}>${text.slice(0, EXCERPT_MAX)}<//></div>` : "–");
 
 /** The `call` of a job, in up to three lines. */
 export const Call = ({ children: text }) => html`<code><${Excerpt}>${text}<//></code>`;
@@ -130,13 +132,13 @@ export function Problem({ error }) {
   if (!error) return null;
   if (needsKey(error)) return html`<div class="problem" role="alert"><strong>This node needs an API key.</strong> Enter yours at the top of the page. ${error.detail}</div>`;
   return html`<div class="problem" role="alert">
-    <strong>${error.title ?? "That cannot be read."}</strong> ${error.detail ?? error.message}
+    <strong>${error.title ?? "That cannot be read."}</strong> ${escaped(error.detail ?? error.message)}
     ${error.action && html`<p><${Advice}>${error.action}<//></p>`}
     ${error.code && html`<p><a href=${`${BASE}docs/reference/errors.md#${error.code}`}>What ${error.code} means</a></p>`}
   </div>`;
 }
 
-const shownIn = (cell) => (cell instanceof Exact ? cell.text : cell);
+const shownIn = (cell) => (cell instanceof Exact ? cell.text : escaped(cell));
 
 /** The title of a column of buttons. */
 export const ACTIONS = html`<span class="visually-hidden">Actions</span>`;
@@ -159,11 +161,18 @@ function ignoreHeldEnter(event) {
   if (event.repeat && event.key === "Enter") event.preventDefault();
 }
 
+/** An action may remove the row of its own button. The list then takes the focus, which would be lost. */
+function moveFocusToList(button) {
+  if (document.activeElement === button) button.closest("[role=region]")?.focus({ preventScroll: true });
+}
+
 /** A button with a confirmation dialog. `fields` are names and labels of required inputs, and `children` are other inputs; `run` gets
  * their values and returns a sentence. */
 export function Action({ label, question, fields = [], children, danger = false, disabled = false, canConfirm = true, run, onDone }) {
+  const button = useRef();
   const dialog = useRef();
   const [state, setState] = useState(null);
+  useLayoutEffect(() => () => moveFocusToList(button.current), []);
   useEffect(() => {
     if (!state) return;
     dialog.current.showModal();
@@ -182,17 +191,17 @@ export function Action({ label, question, fields = [], children, danger = false,
     if (state.done || state.error) onDone?.();
     setState(null);
   };
-  return html`<button type="button" class=${danger ? "danger" : ""} disabled=${disabled} onClick=${() => setState({})}>${label}</button>
+  return html`<button ref=${button} type="button" class=${danger ? "danger" : ""} disabled=${disabled} onClick=${() => setState({})}>${label}</button>
     ${state && html`<dialog ref=${dialog} aria-label=${label} onClose=${onClose} onKeyDown=${ignoreHeldEnter}>
       <form onSubmit=${submit}>
-        <p>${question}</p>
+        <p>${escaped(question)}</p>
         ${!state.done && fields.map(({ name, title, value = "", isLong }) => html`<label>${title}
           ${isLong ? html`<textarea name=${name} required rows="8" defaultValue=${value} />` : html`<input name=${name} required defaultValue=${value} />`}
         </label>`)}
         ${!state.done && children}
         <footer>
           <${Problem} error=${state.error} />
-          ${state.done && html`<div role="status">${state.done}</div>`}
+          ${state.done && html`<div role="status">${escaped(state.done)}</div>`}
           <menu>
             ${!state.done && html`<button class=${danger ? "danger" : "first"} disabled=${state.isBusy || !canConfirm}>${label}</button>`}
             <button type="button" class="back" onClick=${() => dialog.current.close()}>${state.done || state.isBusy ? "Close" : "Back"}</button>

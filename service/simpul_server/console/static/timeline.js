@@ -1,6 +1,7 @@
 // A bar for each step, sleep and wait of a durable job, on one time axis.
 
 import { html } from "./vendor/htm-preact.js";
+import { escaped } from "./escapes.js";
 import { unstoredFailedStepOf } from "./failed-step.js";
 import { UNITS, preciseDuration } from "./parts.js";
 import { isOpen } from "./waits.js";
@@ -54,8 +55,8 @@ function Row({ step, fromMs, lengthMs, axis }) {
   const description = `${kindOf(step)}, ${isTimed ? "began" : "ended"} after ${preciseDuration(fromMs - axis.fromMs)}`;
   const place = { left: axis.shareOf(fromMs - axis.fromMs), width: axis.shareOf(lengthMs ?? 0) };
   return html`<li class="lane">
-    <span class=${step.nested ? "label nested" : "label"}>${step.name}</span>
-    <span class="track"><span class=${`bar is-${kindOf(step)} ${isTimed ? "" : "untimed"}`} style=${place} role="img" title=${description} aria-label=${description} /></span>
+    <span class=${step.nested ? "label nested" : "label"}>${escaped(step.name)}</span>
+    <span class="track"><span class=${`bar is-${kindOf(step)} ${isTimed ? "" : "untimed"}`} style=${place} role="img" title=${escaped(description)} aria-label=${description} /></span>
     <span class="number">${isTimed ? preciseDuration(lengthMs) : "–"}</span>
   </li>`;
 }

@@ -1,6 +1,7 @@
 // A traceback that begins at the error, without the frames of Simpul's clients.
 
 import { html } from "./vendor/htm-preact.js";
+import { escaped } from "./escapes.js";
 import { Whole } from "./parts.js";
 
 const PYTHON_TITLE = /^(Exception Group )?Traceback \(most recent call last\):\n/;
@@ -45,4 +46,4 @@ export function errorFirst(traceback) {
 }
 
 export const Traceback = ({ text }) => html`<pre class="json" tabindex="0"><${Whole}>${errorFirst(text)}<//></pre>
-  <details><summary>Original traceback, with Simpul's frames</summary><pre class="json lines" tabindex="0">${text}</pre></details>`;
+  <details><summary>Original traceback, with Simpul's frames</summary><pre class="json lines" tabindex="0">${escaped(text)}</pre></details>`;
