@@ -115,8 +115,9 @@ def test_ctrl_c_between_fork_and_exec_does_not_reach_the_command(work: Work) -> 
         ((signal.SIGINT, signal.SIGINT), ""),
         ((signal.SIGKILL,), ""),
         ((signal.SIGKILL,), FROZEN),
+        ((signal.SIGHUP,), ""),
     ],
-    ids=["second SIGTERM", "second Ctrl-C", "SIGKILL", "SIGKILL of a frozen program"],
+    ids=["second SIGTERM", "second Ctrl-C", "SIGKILL", "SIGKILL of a frozen program", "SIGHUP"],
 )
 @pytest.mark.first_cases(1)
 def test_commands_do_not_outlive_a_killed_worker(work: Work, numbers: tuple[int, ...], prelude: str) -> None:
