@@ -212,7 +212,10 @@ def test_outage_lifts_the_limit_until_it_ends(
 
 @pytest.mark.each_value
 @each_recipe
-@pytest.mark.parametrize("status", ["502 Bad Gateway", "503 Service Unavailable", "200 Maintenance"])
+@pytest.mark.parametrize(
+    "status",
+    ["502 Bad Gateway", "503 Service Unavailable", "200 Maintenance", "404 Not Found", "429 Too Many Requests"],
+)
 def test_error_page_of_a_proxy_lifts_the_limit_and_later_calls_are_not_retried(
     recipe: Recipe, status: str, tmp_path: Path
 ) -> None:
