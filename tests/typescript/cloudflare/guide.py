@@ -1,4 +1,4 @@
-"""The guide's rate limit on Cloudflare, in front of an origin server."""
+"""The guide's examples for Cloudflare, in front of an origin server."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -13,6 +13,7 @@ from tests.typescript.cloudflare.workerd import Workerd, workerd
 
 GUIDE = page("docs/guide/functions.md")
 (EXAMPLE,) = (block.text for block in GUIDE.blocks if "cf-connecting-ip" in block.text)
+(LOCK_EXAMPLE,) = (block.text for block in GUIDE.blocks if "waitUntil" in block.text)
 
 
 @dataclass
@@ -21,7 +22,7 @@ class Site:
     origin_url: str
 
     def visit(self, address: str) -> Answer:
-        """On Cloudflare, the Worker receives the requests for the origin's host, with the visitor's address."""
+        """Imitates a route: the Worker receives the requests for the origin's host, with the visitor's address."""
         return call(self.worker.url, headers={"Host": urlsplit(self.origin_url).netloc, "CF-Connecting-IP": address})
 
 

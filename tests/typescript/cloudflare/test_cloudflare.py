@@ -1,15 +1,22 @@
 """The TypeScript client on the real workerd: concurrent requests share one client in module scope."""
 
 import json
+import socket
+import struct
+import threading
 from collections import Counter
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
+from http.client import HTTPConnection
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import pytest
 
-from tests.harness.support import NodeProcess, wait_until
-from tests.typescript.cloudflare.guide import GUIDE, limited_site
+from tests.harness.network.scripted_server import Request, ScriptedServer, response
+from tests.harness.support import DEADLINE_S, NodeProcess, call, wait_until
+from tests.typescript.cloudflare.guide import GUIDE, LOCK_EXAMPLE, limited_site
 from tests.typescript.cloudflare.workerd import COMPATIBILITY_DATE, CONCURRENT_REQUESTS, Workerd, workerd
 
 pytestmark = pytest.mark.slow
@@ -105,3 +112,42 @@ def test_example_of_the_guide_limits_each_address(node: NodeProcess, tmp_path: P
 def test_guide_names_the_compatibility_settings_that_are_tested() -> None:
     (settings,) = (json.loads(block.text) for block in GUIDE.blocks if "nodejs_compat" in block.text)
     assert (settings["compatibility_date"], settings["compatibility_flags"]) == (COMPATIBILITY_DATE, ["nodejs_compat"])
+
+
+def test_guide_puts_the_worker_on_a_route_so_that_it_does_not_fetch_itself() -> None:
+    (settings,) = (json.loads(block.text) for block in GUIDE.blocks if "nodejs_compat" in block.text)
+    assert [route["pattern"] for route in settings["routes"]] == ["shop.example.com/*"]
+
+
+@pytest.mark.parametrize("status", ["404 Not Found", "408 Request Timeout", "429 Too Many Requests", "403 Forbidden"])
+@pytest.mark.first_cases(1)
+def test_example_of_the_guide_serves_requests_unless_a_proxy_denies_access(status: str, tmp_path: Path) -> None:
+    with (
+        ScriptedServer(lambda _: response(b"<html>", status=status)) as proxy,
+        limited_site(tmp_path, SIMPUL_URL=proxy.url) as site,
+    ):
+        is_outage = status != "403 Forbidden"
+        assert site.visit("ada").status == (200 if is_outage else 500)
+        assert ("Serving without a rate limit" in site.worker.log.read_text()) == is_outage
+
+
+def test_lock_of_the_guide_is_released_after_its_visitor_has_disconnected(node: NodeProcess, tmp_path: Path) -> None:
+    may_respond = threading.Event()
+
+    def respond(_: Request) -> bytes:
+        may_respond.wait(DEADLINE_S)
+        return response(b"the report")
+
+    source = LOCK_EXAMPLE.replace("{ waitMs:", "{ ttlMs: 600_000, waitMs:")  # only a release frees it in time
+    assert source != LOCK_EXAMPLE
+    with ScriptedServer(respond) as origin, workerd(tmp_path, source, SIMPUL_URL=node.url) as worker:
+        with closing(HTTPConnection(urlsplit(worker.url).netloc)) as visitor:
+            visitor.request("GET", "/", headers={"Host": urlsplit(origin.url).netloc})
+            wait_until(lambda: origin.requests, "the request under the lock")
+            # workerd notices only a reset, and not an orderly close.
+            visitor.sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        with ThreadPoolExecutor() as threads:
+            second = threads.submit(call, worker.url, headers={"Host": urlsplit(origin.url).netloc})
+            wait_until(lambda: node.get("/lock/report").json["waiter_count"], "the second visitor's wait")
+            may_respond.set()
+            assert second.result().body == b"the report"

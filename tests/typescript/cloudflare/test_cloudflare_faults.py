@@ -11,7 +11,7 @@ import pytest
 from simpul_server.access.credential import Credential
 from tests.harness.network.scripted_server import ScriptedServer, response
 from tests.harness.support import NodeProcess, RedisServer, free_port, shared_cluster, wait_until
-from tests.typescript.cloudflare.guide import EXAMPLE, limited_site
+from tests.typescript.cloudflare.guide import EXAMPLE, LOCK_EXAMPLE, limited_site
 from tests.typescript.cloudflare.workerd import CONCURRENT_REQUESTS, workerd
 from tests.typescript.package import compile_strictly, install
 
@@ -80,10 +80,11 @@ def test_example_of_the_guide_fails_with_a_wrong_api_key(node: NodeProcess, tmp_
         assert site.visit("ada").status == 500
 
 
-def test_example_of_the_guide_compiles(tmp_path: Path) -> None:
+def test_examples_of_the_guide_compile(tmp_path: Path) -> None:
     install(tmp_path)
     (tmp_path / "worker.ts").write_text(EXAMPLE)
-    compile_strictly(tmp_path, "worker.ts")
+    (tmp_path / "report.ts").write_text(LOCK_EXAMPLE)
+    compile_strictly(tmp_path, "worker.ts", "report.ts")
 
 
 def test_api_key_is_sent(node: NodeProcess, tmp_path: Path) -> None:
