@@ -1036,6 +1036,26 @@ class DiskNotRegistered(SimpulError):
     lost: str
 
 
+class FailoverRefused(SimpulError):
+    """Failover not possible."""
+
+    code = "failover_refused"
+    status = 409
+    retry = "no"
+    reason: str
+
+
+class FailoverMayLoseData(SimpulError):
+    """Failover may lose data."""
+
+    code = "failover_may_lose_data"
+    status = 409
+    retry = "no"
+    address: str
+    progress: str
+    overwritten: str
+
+
 class MemberUnknown(SimpulError):
     """Member not found."""
 
@@ -1337,6 +1357,8 @@ BY_CODE: dict[str, type[SimpulError]] = {
     "decision_unknown": DecisionUnknown,
     "disk_in_use": DiskInUse,
     "disk_not_registered": DiskNotRegistered,
+    "failover_refused": FailoverRefused,
+    "failover_may_lose_data": FailoverMayLoseData,
     "member_unknown": MemberUnknown,
     "member_behind": MemberBehind,
     "member_not_moved": MemberNotMoved,

@@ -97,6 +97,8 @@ class Replica(msgspec.Struct, array_like=True, frozen=True):
     it for complete. Releases before 0.12.0 ignore this field and the next."""
     excused_run_id: Annotated[str, msgspec.Meta(max_length=64)] = ""
     """Its run id, if it was complete until it was excused."""
+    is_clock_ahead: bool = False
+    """Set only in a replication group, which must be able to promote such a replica. The holds are then restored."""
 
     @property
     def known_run_id(self) -> str:
@@ -133,6 +135,39 @@ class BeginGeneration(msgspec.Struct, array_like=True, frozen=True, tag="begin_g
     sets: tuple[InSync, ...]
     is_intact: bool
     """Whether nothing was lost, because each new primary was a complete replica."""
+
+
+class Choice(msgspec.Struct, array_like=True, frozen=True):
+    """The process that is to be the primary of a replication group, and the data that it had when it was chosen."""
+
+    address: Url
+    run_id: Short
+    replication_id: Short
+    progress: tuple[int, int]
+    """The generation in its data, and the number of the barrier's rounds."""
+    is_complete: bool
+    """Whether it is known to have every acknowledged write."""
+    accepts_loss: bool
+    """Whether an operator has chosen it although other servers may have more."""
+
+
+class ChoosePrimary(msgspec.Struct, array_like=True, frozen=True, tag="choose_primary"):
+    """Choose the primary of a replication group. `expected` is as in KeepInSync."""
+
+    generation: int
+    expected: int
+    choice: Choice
+    was_replica: bool
+    """False if it runs as a primary already, so that it may lack the option that makes it start unassigned."""
+    highest_generation: int
+    """The highest one in the data that this choice keeps or gives up."""
+
+
+class ReleaseGroup(msgspec.Struct, array_like=True, frozen=True, tag="release_group"):
+    """Stop managing a replication group, so that others may change its roles. `expected` is as in KeepInSync."""
+
+    generation: int
+    expected: int
 
 
 class AdoptData(msgspec.Struct, array_like=True, frozen=True, tag="adopt_data"):
@@ -264,6 +299,8 @@ BY_LEADER = (
     RaiseGeneration,
     BeginGeneration,
     KeepInSync,
+    ChoosePrimary,
+    ReleaseGroup,
     ActivateScripts,
     AssignPartitions,
     ReplaceDisk,
@@ -300,12 +337,22 @@ Command = (
     | SuspendNode
     | ExpireLeases
     | ResumeNode
+    | ChoosePrimary
+    | ReleaseGroup
 )
-VERSION = 6
+VERSION = 7
 """The version of the log's content. It rises with each new command, and with each new form of the list of members. A
 node must stop when it finds an entry that it cannot read, so such an entry is proposed only after all nodes report its
 version."""
-SINCE: dict[type, int] = {KeepInSync: 5, BeginGeneration: 5, SuspendNode: 6, ExpireLeases: 6, ResumeNode: 6}
+SINCE: dict[type, int] = {
+    KeepInSync: 5,
+    BeginGeneration: 5,
+    SuspendNode: 6,
+    ExpireLeases: 6,
+    ResumeNode: 6,
+    ChoosePrimary: 7,
+    ReleaseGroup: 7,
+}
 """The version that added each command. Those that are not listed can be read with version 4."""
 
 

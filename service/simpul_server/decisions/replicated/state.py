@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import msgspec
 
-from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS, Blessed, InSync, Outcome
+from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS, Blessed, Choice, InSync, Outcome
 
 LEASE_COVER_MS_DEFAULT = 60_000
 """The longest lease that others assume for a node that has announced none."""
@@ -96,6 +96,24 @@ class Tenant(msgspec.Struct, array_like=True, frozen=True):
     parked_max: int
 
 
+class Recovery(msgspec.Struct, array_like=True, frozen=True):
+    """A choice of the best copy, which had this `progress`. Data with more, up to `generation`, was missed."""
+
+    progress: tuple[int, int]
+    generation: int
+
+
+class GroupState(msgspec.Struct, array_like=True, frozen=True):
+    """The decisions about a replication group."""
+
+    choice: Choice
+    chosen_run_ids: dict[str, bool] = {}
+    """The processes that were chosen last, each with whether it was a replica when it was first chosen."""
+    recoveries: tuple[Recovery, ...] = ()
+    highest_generation: int = 0
+    """As in ChoosePrimary, over all choices."""
+
+
 class State(msgspec.Struct, array_like=True):
     cluster_id: str = ""
     nodes: dict[str, Node] = {}
@@ -146,6 +164,8 @@ class State(msgspec.Struct, array_like=True):
     """The index of the decision that set `in_sync`; 0 if there was none."""
     suspensions: dict[str, Suspension] = {}
     """The suspended nodes."""
+    group: GroupState | None = None
+    """Set while the nodes manage a replication group."""
 
     def setting(self, name: str) -> int:
         """The decided value of one of CLUSTER_SETTINGS, or its default."""
@@ -159,6 +179,16 @@ class State(msgspec.Struct, array_like=True):
     @property
     def primaries(self) -> tuple[Blessed, ...]:
         return self.generations[-1].primaries if self.generations else ()
+
+    @property
+    def highest_generation(self) -> int:
+        """The highest generation that the log knows of. In a group, a choice may have found a later one in the data."""
+        return max(self.generation, self.group.highest_generation if self.group else 0)
+
+    @property
+    def is_promoting(self) -> bool:
+        """Whether a group's primary is chosen, and no generation has accepted it yet."""
+        return self.group is not None and all(primary.run_id != self.group.choice.run_id for primary in self.primaries)
 
     @property
     def script_set(self) -> str:

@@ -57,7 +57,7 @@ def awaits_first_generation(state: State) -> bool:
 
 def next_generation(state: State, records: Records, verdicts: Collection[Verdict]) -> NewGeneration | None:
     """The generation that must begin, if any. Its number is above all that any cluster may have used on this data."""
-    found = max([state.generation, *(verdict.highest_generation for verdict in verdicts)])
+    found = max([state.highest_generation, *(verdict.highest_generation for verdict in verdicts)])
     to_restore = frozenset(p for verdict in verdicts if verdict.needs_restoration for p in verdict.partitions)
     adopted = _clusters_to_take_over(state, records)
     leases_ms = [state.adopted[cluster_id] for cluster_id in adopted]

@@ -11,7 +11,7 @@ from simpul_server.decisions.generations.core.finding import Finding, Found
 from simpul_server.decisions.generations.core.partition import Installation, PartitionRecord
 from simpul_server.decisions.generations.core.records import Records
 from simpul_server.decisions.replicated.accepted import is_accepted_primary
-from simpul_server.decisions.replicated.commands import Replica
+from simpul_server.decisions.replicated.commands import Choice, Replica
 from simpul_server.decisions.replicated.state import State
 from simpul_server.keys import Partition
 from simpul_server.store.connection.incarnation import Incarnation
@@ -108,12 +108,28 @@ def origin_of(primary: Incarnation, state: State, *, may_be_added: bool, was_res
     """`may_be_added`: no primary was replaced, and this node has never worked with a primary at this address."""
     if is_accepted_primary(primary, state.primaries):
         return Origin(was_restarted_cleanly=was_restarted_cleanly)
+    if state.group is not None:
+        return _origin_in_group(primary, state, state.group.choice, was_restarted_cleanly=was_restarted_cleanly)
     replicas = _former_in_sync_set(primary, state)
     return Origin(
         is_new=True,
         was_complete=any(replica.is_complete and replica.run_id == primary.run_id for replica in replicas),
         lacks_only_renewals=any(replica.excused_run_id == primary.run_id for replica in replicas),
         was_added=may_be_added and primary.has_both_ids,
+        was_restarted_cleanly=was_restarted_cleanly,
+    )
+
+
+def _origin_in_group(primary: Incarnation, state: State, choice: Choice, *, was_restarted_cleanly: bool) -> Origin:
+    """The choice says what the process had. It may be the old primary, or have followed one whose promotion failed."""
+    is_chosen = (primary.run_id, primary.earlier_replication_id) == (choice.run_id, choice.replication_id)
+    members = [replica for in_sync in state.in_sync for replica in in_sync.replicas if replica.run_id == primary.run_id]
+    is_complete = is_chosen and choice.is_complete
+    ends_leases_early = any(replica.is_clock_ahead for replica in members)
+    return Origin(
+        is_new=True,
+        was_complete=is_complete and not ends_leases_early,
+        lacks_only_renewals=is_complete and ends_leases_early,
         was_restarted_cleanly=was_restarted_cleanly,
     )
 

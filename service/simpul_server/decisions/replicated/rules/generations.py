@@ -9,7 +9,7 @@ from simpul_server.decisions.replicated.commands import (
     refused,
 )
 from simpul_server.decisions.replicated.state import Cover, Generation, State
-from simpul_server.error_registry import FieldInvalid, GenerationExhausted, GenerationMoved
+from simpul_server.error_registry import FieldInvalid, GenerationExhausted, GenerationMoved, NotCommitted
 from simpul_server.keys import GENERATION_MAX
 from simpul_server.limits import LEASE_MS_MAX, LEASE_MS_MIN
 
@@ -26,6 +26,8 @@ def raise_generation(state: State, command: RaiseGeneration, place: Place) -> Ou
     """
     if command.expected != state.generation or command.number <= state.generation:
         return refused(GenerationMoved(generation=state.generation, expected=command.expected))
+    if state.group is not None and {primary.run_id for primary in command.primaries} != {state.group.choice.run_id}:
+        return refused(NotCommitted(reason="another server of the group is chosen as the primary"))
     if command.number > GENERATION_MAX:
         return refused(GenerationExhausted(number=command.number))
     if command.number > max(command.expected + 1, SKIPPED_TO_MAX):

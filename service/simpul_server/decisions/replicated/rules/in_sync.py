@@ -11,7 +11,8 @@ _OUTDATED = "the in-sync replicas or the generation have changed meanwhile"
 
 
 def keep(state: State, command: KeepInSync, place: Place) -> Outcome:
-    if (command.generation, command.expected) != (state.generation, state.in_sync_index):
+    """The set is frozen during a promotion. Without the chosen replica, the old primary could acknowledge again."""
+    if (command.generation, command.expected) != (state.generation, state.in_sync_index) or state.is_promoting:
         return refused(NotCommitted(reason=_OUTDATED))
     state.in_sync, state.in_sync_index = command.sets, place.index
     return Outcome("ok")

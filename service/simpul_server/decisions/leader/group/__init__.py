@@ -1,0 +1,1 @@
+"""The leader's failover of a replication group. `core/` has the rules, and `failover.py` runs them."""

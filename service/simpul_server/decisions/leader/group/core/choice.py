@@ -1,0 +1,248 @@
+"""Chooses the primary: an eligible server, or else the best copy once no better one can come back."""
+
+from collections.abc import Collection, Iterable
+from typing import NamedTuple
+
+from simpul_server.decisions.leader.group.core.eligibility import (
+    eligible_run_ids,
+    has_own_data,
+    is_eligible,
+    is_newer_than_log,
+    is_owned_by_another,
+    is_self_appointed,
+    minimum_of,
+)
+from simpul_server.decisions.replicated.commands import Choice, ChoosePrimary
+from simpul_server.decisions.replicated.state import State
+from simpul_server.store.topology.group_view import START_OPTION, UNASSIGNED, ServerView
+
+_OVERRIDE = "Or choose a server, and lose what only the others have: `simpul redis failover ADDRESS --accept-loss`"
+
+
+class NoChoice(Exception):
+    """No server can be promoted without a risk. The message says what is missing, and what to do."""
+
+
+class OwnedByAnother(NoChoice):
+    def __init__(self, view: ServerView) -> None:
+        super().__init__(
+            f"{view.address} belongs to the cluster {view.owner}, so no role is changed. Correct REDIS_URL. If that "
+            f"cluster is permanently lost, take it over: `simpul adopt {view.owner} --quarantine-ms N`"
+        )
+        self.owner = view.owner
+
+
+class Observation(NamedTuple):
+    """What the leader knows besides the log."""
+
+    addresses: tuple[str, ...]
+    """All servers."""
+    views: tuple[ServerView, ...]
+    """Those that respond, and are not loading."""
+    has_used_primary: bool = True
+    """Whether this node has worked with an accepted primary since it started. Otherwise, its log may be a backup."""
+
+
+def next_primary(observed: Observation, state: State) -> ServerView:
+    """The server that becomes the primary, if there is none or the chosen one is lost. Raises NoChoice."""
+    view = best_server(observed, state)
+    if view.is_backup:
+        raise NoChoice(f"the best copy has replica-priority 0. To use it: `simpul redis failover {view.address}`")
+    return view
+
+
+def best_server(observed: Observation, state: State) -> ServerView:
+    """The same, but it may have `replica-priority 0`."""
+    if state.group is None or not state.generation:
+        return _first_primary(observed, state)
+    if state.is_promoting and state.group.choice.accepts_loss:
+        raise NoChoice(f"the server that an operator chose was lost before it could serve. Bring it back. {_OVERRIDE}")
+    view = best_eligible(observed, state) or _best_copy(observed, state)
+    require_no_other_owner([view], state)
+    if len({other.run_id for other in observed.views}) <= minimum_of(state):
+        # A failover would restore no writes, and the next server that responds may have a better copy.
+        absent = _listed(_absent(observed, observed.addresses))
+        raise NoChoice(f"{view.address} would have too few replicas to accept writes. Bring back one of {absent}")
+    return view
+
+
+def command_for(view: ServerView, observed: Observation, state: State, *, accepts_loss: bool = False) -> ChoosePrimary:
+    """The decision that makes this server the primary. It has no effect if the log changes before it is applied."""
+    is_complete = view in eligible_servers(observed, state)
+    choice = Choice(view.address, view.run_id, view.replication_id, view.progress, is_complete, accepts_loss)
+    known = [other for other in observed.views if other.cluster_id == state.cluster_id] if accepts_loss else []
+    highest_generation = max(other.progress.generation for other in (view, *known))
+    return ChoosePrimary(
+        state.generation,
+        state.in_sync_index,
+        choice,
+        was_replica=not view.is_primary,
+        highest_generation=highest_generation if view.cluster_id == state.cluster_id or known else 0,
+    )
+
+
+# An eligible server
+
+
+def eligible_servers(observed: Observation, state: State) -> list[ServerView]:
+    """The in-sync set of a log from a backup proves nothing: its members may have left the set since. A later
+    generation in the data shows that. Within one generation, only a server that is ahead of them does."""
+    if any(is_newer_than_log(view, state) for view in observed.views):
+        return []
+    eligible = [view for view in observed.views if is_eligible(view, state)]
+    if observed.has_used_primary:
+        return eligible
+    own = [view for view in observed.views if has_own_data(view, state)]
+    return [view for view in eligible if all(view.progress >= other.progress for other in own)]
+
+
+def best_eligible(observed: Observation, state: State) -> ServerView | None:
+    return best_of(eligible_servers(observed, state))
+
+
+def best_of(eligible: Iterable[ServerView]) -> ServerView | None:
+    """The oldest release comes first, because every other server can load its full copy. Then comes the highest
+    offset, because a server that is ahead of the new primary needs such a copy."""
+    return min(
+        eligible,
+        key=lambda view: (view.is_backup, view.has_disk_failed, view.release, -view.offset, view.address),
+        default=None,
+    )
+
+
+# Nobody is eligible
+
+
+def _best_copy(observed: Observation, state: State) -> ServerView:
+    """All that were eligible have restarted or are silent. A silent one may have writes that no other server has."""
+    own = [view for view in observed.views if has_own_data(view, state)]
+    current = {view.address for view in own if view.progress.generation >= state.generation}
+    former = _formerly_eligible(observed, state)
+    needed = former if former & current else observed.addresses
+    if absent := _absent(observed, needed):
+        raise NoChoice(
+            f"no server that responds is known to have all acknowledged writes. Bring back {_listed(absent)}. "
+            f"{_OVERRIDE}"
+        )
+    _require_kept_data(observed, state, former, current)
+    if any(is_newer_than_log(view, state) for view in own) and any(
+        view.progress.generation == state.generation for view in own
+    ):
+        raise NoChoice(
+            f"the Raft log is older than some data, so the copies may have diverged: {describe_progress(own)}. "
+            f"Restore the latest folders of the nodes. {_OVERRIDE}"
+        )
+    best = max(
+        own,
+        key=lambda view: (
+            view.progress,
+            not is_self_appointed(view, state),
+            not view.is_backup,
+            view.address in former,
+        ),
+    )
+    if is_self_appointed(best, state) and not is_newer_than_log(best, state):
+        raise NoChoice(f"{best.address} has the best copy, but started as a primary. Restart it with {START_OPTION}")
+    return best
+
+
+def _formerly_eligible(observed: Observation, state: State) -> set[str]:
+    """Their addresses; empty if those are not known for certain.
+
+    The log has no address of the old primary during a promotion, and a replica may announce another address than
+    REDIS_URL has. An eligible server that was passed over shows that the log may be outdated.
+    """
+    if state.group is None or state.is_promoting:
+        return set()
+    if any(is_newer_than_log(view, state) or is_eligible(view, state) for view in observed.views):
+        return set()
+    replicas = (replica for in_sync in state.in_sync for replica in in_sync.replicas if replica.is_complete)
+    addresses = {state.group.choice.address, *(replica.address for replica in replicas)}
+    return addresses if addresses.issubset(observed.addresses) else set()
+
+
+def _require_kept_data(observed: Observation, state: State, former: set[str], current: set[str]) -> None:
+    """Raises NoChoice unless a server that was eligible is sure to have come back with its volume.
+
+    `current` are the addresses with data of the log's generation. There are none if the power failed just after that
+    generation began, and then all servers that may have been eligible must have data.
+    """
+    assert state.group is not None  # noqa: S101 - otherwise it is the first start
+    choice, candidates = state.group.choice, former or set(observed.addresses)
+    own = {view.address: view for view in observed.views if has_own_data(view, state)}
+    is_one_current = len(candidates - current) < (len(former) or len(eligible_run_ids(state)))
+    least_generation = choice.progress[0] if state.is_promoting else state.generation
+    has_chosen_kept_data = choice.address in own and own[choice.address].progress.generation >= least_generation
+    if not (is_one_current or has_chosen_kept_data or candidates <= own.keys()):
+        raise NoChoice(
+            f"{_listed(candidates - current)} came back without the acknowledged writes. Restore their volumes. "
+            f"{_OVERRIDE}"
+        )
+
+
+# The first start
+
+
+def _first_primary(observed: Observation, state: State) -> ServerView:
+    """The log knows nothing about these servers, so it chooses only if that overwrites nothing."""
+    require_no_other_owner(observed.views, state)
+    if absent := _absent(observed, observed.addresses):
+        raise NoChoice(f"the first primary is chosen when all servers respond. Start {_listed(absent)}. {_OVERRIDE}")
+    filled = [view for view in observed.views if view.has_keys]
+    candidates = sorted(filled or observed.views, key=lambda view: (view.is_backup, _first_rank(view), view.address))
+    view = next((view for view in candidates if all(_is_copy_of(other, view) for other in filled)), None)
+    if view is None:
+        raise NoChoice(
+            f"several servers have data of their own: {describe_progress(filled)}. Empty all but one. {_OVERRIDE}"
+        )
+    if view.follows not in ("", UNASSIGNED):
+        raise NoChoice(
+            f"{view.address} replicates {view.follows}. Add that server to REDIS_URL, or restart {view.address} with "
+            f"{START_OPTION}"
+        )
+    if state.generation and not (has_own_data(view, state) and view.progress.generation >= state.generation):
+        raise NoChoice(
+            f"no server has the data of generation {state.generation}: {describe_progress(observed.views)}. Correct "
+            f"REDIS_URL, or restore the volume. {_OVERRIDE}"
+        )
+    return view
+
+
+def require_no_other_owner(views: Iterable[ServerView], state: State) -> None:
+    for view in views:
+        if is_owned_by_another(view, state):
+            raise OwnedByAnother(view)
+
+
+def _first_rank(view: ServerView) -> int:
+    """A running primary with replicas stays. One without any is used only for its data, as it lacks START_OPTION."""
+    if view.is_primary:
+        return 0 if view.active_replicas or view.has_keys else 2
+    return 1 if view.is_unassigned else 3
+
+
+def _is_copy_of(view: ServerView, source: ServerView) -> bool:
+    """Whether `source` has all that `view` has."""
+    is_its_replica = source.is_primary and not view.is_primary and view.replication_id in source.replication_ids
+    return view.run_id == source.run_id or (is_its_replica and view.offset <= source.offset)
+
+
+# Texts
+
+
+def describe_progress(views: Iterable[ServerView]) -> str:
+    return "; ".join(f"{view.address} has {_describe_data(view)}" for view in views)
+
+
+def _describe_data(view: ServerView) -> str:
+    if view.cluster_id:
+        return str(view.progress)
+    return "other keys" if view.has_keys else "no data"
+
+
+def _absent(observed: Observation, addresses: Collection[str]) -> set[str]:
+    return set(addresses) - {view.address for view in observed.views}
+
+
+def _listed(addresses: Iterable[str]) -> str:
+    return ", ".join(sorted(addresses))

@@ -1,0 +1,99 @@
+"""The role changes that make the servers agree with the committed choice.
+
+1. The old primary and its eligible replicas become unassigned, so that none gets ahead of the chosen server.
+2. The chosen server becomes unassigned. From then on its data cannot change, and the old primary can acknowledge
+   nothing, because the frozen in-sync set still has the chosen server.
+3. It is promoted, if it still has the data for which it was chosen.
+4. It is checked once more, and only then are the other servers pointed at it. That can erase them.
+
+Each step follows from the log and the servers alone, so any leader can continue the work.
+"""
+
+from collections.abc import Collection
+from typing import NamedTuple
+
+from simpul_server.decisions.leader.group.core.eligibility import (
+    has_own_data,
+    is_eligible,
+    is_newer_than_log,
+    is_owned_by_another,
+    is_self_appointed,
+)
+from simpul_server.decisions.replicated.state import State
+from simpul_server.store.topology.group_view import START_OPTION, UNASSIGNED, ServerView
+
+_KEEP_OR_EMPTY = "Copy its files, and then restart it with an empty folder"
+
+
+class RoleChange(NamedTuple):
+    server: ServerView
+    follows: str
+    """The address that it is to replicate; empty for a promotion."""
+
+
+def next_changes(views: Collection[ServerView], state: State) -> list[RoleChange]:
+    """The changes of the first unfinished step. `views` are of the servers that respond, and are not loading."""
+    chosen = chosen_view(views, state)
+    if chosen is None or has_changed_since_choice(chosen, state) or is_owned_by_another(chosen, state):
+        return []
+    others = [view for view in views if view.run_id != chosen.run_id]
+    if chosen.is_primary:
+        astray = (view for view in others if view.follows != chosen.address)
+        return [RoleChange(view, chosen.address) for view in astray if not why_unused(view, chosen, state)]
+    if chosen.is_unassigned:
+        return [RoleChange(chosen, "")]
+    running = [view for view in others if is_eligible(view, state) and not view.is_unassigned]
+    return [RoleChange(view, UNASSIGNED) for view in running or [chosen]]
+
+
+def chosen_view(views: Collection[ServerView], state: State) -> ServerView | None:
+    """The chosen process, if it responds at the chosen address."""
+    if state.group is None:
+        return None
+    choice = state.group.choice
+    return next((view for view in views if (view.address, view.run_id) == (choice.address, choice.run_id)), None)
+
+
+def has_changed_since_choice(chosen: ServerView, state: State) -> bool:
+    """Whether the chosen process no longer has the data for which it was chosen.
+
+    A replica can begin a full copy at any moment, and empties itself for it. If it then fails to load the copy, as
+    from a later release of Redis, only its data shows that. Promoting it would erase all other servers.
+    """
+    assert state.group is not None  # noqa: S101 - a server was chosen
+    choice = state.group.choice
+    if chosen.is_primary and not state.is_promoting:
+        return False  # it serves, and the generations notice what it loses
+    return chosen.is_loading or choice.replication_id not in chosen.replication_ids or chosen.progress < choice.progress
+
+
+def why_unused(view: ServerView, primary: ServerView, state: State) -> str:
+    """Why a server must not be pointed at the primary, and what to do; empty if it may."""
+    if reason := why_kept(view, primary, state):
+        return reason
+    if is_self_appointed(view, state):
+        return f"it is a primary that the cluster has not chosen. Restart it with {START_OPTION} on its command line"
+    return ""
+
+
+def why_kept(view: ServerView, primary: ServerView, state: State) -> str:
+    """Why the data of a server must not be overwritten, and what to do; empty if it may."""
+    if is_owned_by_another(view, state):
+        return f"it belongs to the cluster {view.owner}. Correct REDIS_URL"
+    if not view.has_keys or view.replication_id == primary.replication_id:
+        return ""
+    if is_newer_than_log(view, state):
+        return f"its data ({view.progress}) is newer than the Raft log. {_KEEP_OR_EMPTY}"
+    if view.cluster_id == state.cluster_id and _has_missed_writes(view, state):
+        return f"it has writes ({view.progress}) that the other servers lost in a restart. {_KEEP_OR_EMPTY}"
+    if has_own_data(view, state) or view.replication_id in primary.replication_ids:
+        return ""
+    return "it has data that is not this cluster's. Correct REDIS_URL, or restart it with an empty folder"
+
+
+def _has_missed_writes(view: ServerView, state: State) -> bool:
+    """Whether it was away when the best copy was chosen, and has turned out to be better."""
+    recoveries = state.group.recoveries if state.group else ()
+    return any(
+        view.progress > recovery.progress and view.progress.generation <= recovery.generation for recovery in recoveries
+    )

@@ -1,0 +1,139 @@
+"""What one server of a replication group reports about its role and its data. This module does no I/O."""
+
+from collections.abc import Mapping
+from typing import NamedTuple
+
+from simpul_server.settings.redis_url import join
+from simpul_server.store.fence_format import generation_of
+
+UNASSIGNED = "127.0.0.1:0"
+"""A server that replicates this address is *unassigned*. Nothing can listen there, so its data cannot change. It takes
+no write, and feeds no replica."""
+START_OPTION = "--replicaof 127.0.0.1 0"
+"""Makes a server start unassigned. It belongs on the command line, because CONFIG REWRITE would remove it from a
+file."""
+
+_NO_ID = "0" * 40
+_CONFIRMING_LAGS = ("lag=0", "lag=1")
+"""An idle replica confirms once a second."""
+
+
+class Progress(NamedTuple):
+    """How recent a copy of the data is. Unlike a replication offset, this is part of the data, and survives a restart.
+
+    Each acknowledged write precedes a round of the barrier. So a copy has all that one with less progress has.
+    """
+
+    generation: int = 0
+    rounds: int = 0
+
+    def __str__(self) -> str:
+        return f"generation {self.generation}, round {self.rounds}"
+
+
+class Marks(NamedTuple):
+    """The Redis keys that say whose data a server has, and how recent it is. A missing key is empty."""
+
+    cluster_id: str = ""
+    fence: str = ""
+    rounds: str = ""
+    owner: str = ""
+    in_sync: str = ""
+
+
+class ServerView(NamedTuple):
+    """One server at one moment. While it loads, its data cannot be read, and the fields about that are empty."""
+
+    address: str
+    run_id: str
+    follows: str
+    """The address that it replicates; empty if it is a primary."""
+    replication_id: str
+    earlier_replication_id: str = ""
+    """The id of the stream that the current one continues, if there is one."""
+    offset: int = 0
+    has_keys: bool = False
+    """Whether any database has a key, also of another program."""
+    cluster_id: str = ""
+    """The cluster whose data it has under our CLUSTER_NAME."""
+    progress: Progress = Progress()
+    owner: str = ""
+    """The cluster that manages its group."""
+    published_in_sync: str = ""
+    """The run ids that the leader has last written into the data, for readiness probes."""
+    version: str = ""
+    is_loading: bool = False
+    is_linked: bool = False
+    """Whether it is a replica that receives the stream of its primary."""
+    awaits_copy: bool = False
+    """Whether it is receiving or loading a full copy."""
+    is_backup: bool = False
+    """Whether it is a replica with `replica-priority 0`."""
+    has_disk_failed: bool = False
+    active_replicas: int = 0
+    """How many replicas confirm its writes, or are getting a full copy from it."""
+    has_sentinel: bool = False
+
+    @property
+    def is_primary(self) -> bool:
+        return not self.follows
+
+    @property
+    def is_unassigned(self) -> bool:
+        return self.follows == UNASSIGNED
+
+    @property
+    def replication_ids(self) -> tuple[str, ...]:
+        return tuple(filter(None, (self.replication_id, self.earlier_replication_id)))
+
+    @property
+    def release(self) -> tuple[int, ...]:
+        """The major and minor version. A server may be unable to load a full copy from a later release."""
+        return tuple(int(part) for part in self.version.rpartition(" ")[2].split(".")[:2] if part.isdecimal())
+
+
+class LeaderNotice(NamedTuple):
+    """What the leader cannot solve by itself. It sends this with each response to a report."""
+
+    blocker: str = ""
+    """Why no server can become the primary, and what to do."""
+    owner: str = ""
+    """The other cluster that owns the servers, if that is the reason."""
+    refusals: tuple[str, ...] = ()
+    """About each server that refuses a command of a failover."""
+
+
+def view_of(
+    address: str, info: Mapping[str, str], marks: Marks, *, refuses_writes_for_disk: bool, has_sentinel: bool
+) -> ServerView:
+    """`info` has the fields of INFO. Raises KeyError if one is missing that a group needs."""
+    product = "valkey" if "valkey_version" in info else "redis"
+    is_loading = info.get("loading") == "1"
+    replicas = [value for name, value in info.items() if name.startswith("slave") and ",state=" in value]
+    return ServerView(
+        address,
+        info["run_id"],
+        follows=join(info["master_host"], info["master_port"]) if info["role"] != "master" else "",
+        replication_id=info["master_replid"],
+        earlier_replication_id=info["master_replid2"] if info["master_replid2"] != _NO_ID else "",
+        offset=int(info["master_repl_offset"]),
+        has_keys=any(value.startswith("keys=") for value in info.values()),
+        cluster_id=marks.cluster_id,
+        progress=Progress(generation_of(marks.fence), int(marks.rounds) if marks.rounds.isdecimal() else 0),
+        owner=marks.owner,
+        published_in_sync=marks.in_sync,
+        version=f"{product} {info.get(f'{product}_version', '')}",
+        is_loading=is_loading,
+        is_linked=info.get("master_link_status") == "up",
+        awaits_copy=is_loading or info.get("master_sync_in_progress") == "1",
+        is_backup=info.get("slave_priority") == "0",
+        has_disk_failed=refuses_writes_for_disk or info.get("aof_last_write_status") == "err",
+        active_replicas=sum(map(_is_active, replicas)),
+        has_sentinel=has_sentinel,
+    )
+
+
+def _is_active(replica: str) -> bool:
+    """`replica` is its line in the INFO of its primary."""
+    fields = replica.split(",")
+    return "state=online" not in fields or any(lag in fields for lag in _CONFIRMING_LAGS)
