@@ -21,6 +21,10 @@ GENERATION_MAX = 2 ** (53 - COUNTER_BITS) - 1
 """With a higher generation, tokens and versions would exceed the integers that every JSON reader can represent
 exactly."""
 
+GROUP_OWNER = b"simpul:group-owner"
+"""The id of the cluster that manages a replication group. It is in database 0, and the same for every CLUSTER_NAME."""
+GROUP_IN_SYNC = b"simpul:group-in-sync"
+"""The run ids of the servers of that group that have every acknowledged write, separated by spaces."""
 
 SUBSCRIPTION_MARK = b"\1"
 """Separates topic and subscription in keys. No name contains it."""
@@ -43,6 +47,7 @@ class Partition:
         self.cluster = prefix + b"cluster"
         self.layout = prefix + b"layout"
         self.barrier = prefix + b"barrier"
+        self.rounds = prefix + b"rounds"
         self.duty = prefix + b"duty"
         self.findings = prefix + b"findings"
         self.absent = prefix + b"absent"

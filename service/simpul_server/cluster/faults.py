@@ -3,9 +3,10 @@
 import msgspec
 from simpul.common.shell_command import shell_command
 
-from simpul_server.cluster.guidance import page_about
+from simpul_server.cluster.guidance import RUNBOOK, page_about
 from simpul_server.cluster.nodes import ClusterNode
 from simpul_server.decisions.authority import Authority
+from simpul_server.decisions.node.admission import WRONG_URL, has_wrong_url
 from simpul_server.decisions.status.node_health import NodeHealth
 from simpul_server.error_registry import (
     NodeDiskChanged,
@@ -54,6 +55,7 @@ def faults_of(
     leader_faults = _leader_faults(authority, nodes)
     faults += leader_faults
     faults += _blocked_writes(primaries, authority)
+    faults += _group_faults(primaries, authority)
     faults += _local_faults(health)
     if not leader_faults:  # only the leader knows the state of the other nodes
         faults += _peer_faults(authority, health, nodes)
@@ -74,6 +76,17 @@ def _blocked_writes(primaries: Primaries, authority: Authority) -> list[ClusterF
     action = _AWAIT_ADDRESS if primaries.has_one_address else _AWAIT_ELECTORS
     reasons = (in_sync.blocked_reason for in_sync in authority.member.machine.state.in_sync)
     return [ClusterFault(_ALL, reason, action, page_about(StoreTooFewReplicas.code)) for reason in reasons if reason]
+
+
+def _group_faults(primaries: Primaries, authority: Authority) -> list[ClusterFault]:
+    """Why the leader chooses no primary for a replication group, or why this node takes no part in it."""
+    reason = primaries.group.notice.blocker if primaries.group else ""
+    if has_wrong_url(primaries, authority.member.machine.state):
+        reason = WRONG_URL
+    if not reason:
+        return []
+    cause, _, action = reason.partition(". ")
+    return [ClusterFault(_ALL, f"Redis group: {cause}.", f"{action}.", f"{RUNBOOK}#simpulfailoverblocked")]
 
 
 def _local_faults(health: NodeHealth) -> list[ClusterFault]:

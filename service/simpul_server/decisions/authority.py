@@ -9,6 +9,8 @@ from simpul_server.decisions.generations.assembly import create_generation_contr
 from simpul_server.decisions.generations.clock_control import ClockControl
 from simpul_server.decisions.generations.execute import Proposer
 from simpul_server.decisions.leader import leader_requests
+from simpul_server.decisions.leader.group.control import GroupControl
+from simpul_server.decisions.leader.group.peers import SURVEY_PATH
 from simpul_server.decisions.leader.in_sync import InSyncControl, Policy
 from simpul_server.decisions.leader.leader_requests import LeaderClient, LeaderRequests
 from simpul_server.decisions.leader.lost_disks import LostDisks
@@ -127,6 +129,9 @@ class Authority:
                 is_on=lambda: scripts.supports(TIME_BOUND) and not movable_time.IS_ON,
             ),
         )
+        self._group: GroupControl | None = None
+        if primaries.group is not None:
+            self._group = GroupControl(member, primaries.group, node_statuses, failover_s=config.failover_ms / 1000)
         self.reconciler = Reconciler(
             runner,
             machine,
@@ -141,6 +146,7 @@ class Authority:
             suspensions=Suspensions(
                 machine, decisions, node_statuses, members=lambda: member.members.names, shipped=self.shipped.version
             ),
+            group=self._group,
         )
         self.leader_requests = LeaderRequests(runner, self.reconciler, LostDisks(runner, machine, decisions))
         self._leader = LeaderConnection(member.id, runner, member.network, self._leader_handlers())
@@ -178,6 +184,7 @@ class Authority:
             removal.PATH: self.removal.handle,
             script_sources.PATH: self.script_sources.handle,
             JOIN_PATH: self._admit_newcomer,
+            **({SURVEY_PATH: self._group.peers.handle_survey} if self._group else {}),
         }
 
     async def _admit_newcomer(self, newcomer: NodeId, _: bytes) -> bytes:
@@ -209,6 +216,8 @@ class Authority:
     def start(self) -> None:
         self.member.start()
         self.reconciler.start()
+        if self._group is not None:
+            self._group.start()
         self._reporter.start()
         self.rollback.start()
         self.ended_leases.start()
@@ -235,6 +244,8 @@ class Authority:
         await self.ended_leases.stop()
         await self.rollback.stop()
         await self._reporter.stop()
+        if self._group is not None:
+            await self._group.stop()
         await self.reconciler.stop()
         await self.member.stop()
         self._leader.close()

@@ -166,6 +166,10 @@ def load(env: Mapping[str, str] | None = None) -> Config:
             f"SIMPUL_IN_SYNC_MIN={config.in_sync_min} has no effect with SIMPUL_DURABILITY=primary, which waits for no "
             "replica: unset one of them"
         )
+    if config.durability == "primary" and redis_url.parse(config.redis_url).topology is redis_url.Topology.GROUP:
+        raise ConfigError(
+            "SIMPUL_DURABILITY=primary waits for no replica, so the group in REDIS_URL could never fail over: unset it"
+        )
     _check_quorum(config.quorum, len(config.founders))
     _check_raft(config)
     _check_protection(config)

@@ -1,8 +1,9 @@
 """Parses REDIS_URL: it says where Redis is, and how to reach each server found there.
 
 A URL names one server (redis://, rediss://, unix://), the sentinels that know the primary of a service
-(redis+sentinel://host:port,.../service), or some servers of a cluster (redis+cluster://host:port,...). User, password
-and options apply to every Redis server that is found. TLS (rediss+...) also applies to the sentinels.
+(redis+sentinel://host:port,.../service), some servers of a cluster (redis+cluster://host:port,...), or all servers of a
+replication group (redis+group://host:port,...). User, password and options apply to every Redis server that is found.
+TLS (rediss+...) also applies to the sentinels.
 
 Credentials can change while a node runs. So those in a file are read again for every connection: that of the option
 `password_file`, and that of a REDIS_URL which is `@FILE`.
@@ -33,6 +34,7 @@ class Topology(Enum):
     STANDALONE = "standalone"
     SENTINEL = "sentinel"
     CLUSTER = "cluster"
+    GROUP = "group"
 
 
 class Server(NamedTuple):
@@ -45,7 +47,7 @@ class Server(NamedTuple):
     """For a replica: the host in REDIS_URL, which may move to it, and so may be the only name in its certificate."""
 
 
-_SCHEME = re.compile(r"(?:redis|valkey)(?P<tls>s?)(?:\+(?P<topology>sentinel|cluster))?|unix")
+_SCHEME = re.compile(r"(?:redis|valkey)(?P<tls>s?)(?:\+(?P<topology>sentinel|cluster|group))?|unix")
 
 
 class Credentials(NamedTuple):
@@ -69,7 +71,7 @@ class _Login:
 
 @dataclass(frozen=True, slots=True)
 class RedisUrl:
-    """A parsed URL. `seeds` are its addresses: of the server, of the sentinels, or of some servers of the cluster."""
+    """A parsed URL. `seeds` are its addresses: of the server, the sentinels, the group, or some of the cluster."""
 
     topology: Topology
     seeds: tuple[str, ...]
@@ -139,6 +141,8 @@ def parse(text: str) -> RedisUrl:
             raise ValueError("it names no host")
         if topology is Topology.SENTINEL:
             _check_service(service)
+        elif topology is Topology.GROUP:
+            seeds, options = tuple(dict.fromkeys(seeds)), {**_database_of_group(service), **options}
         elif service not in ("", "0") or options.get("db", "0") != "0":
             raise ValueError("a cluster has one database, so it takes neither a path nor a db")
     elsewhere = ("username", "password", "sentinel_", "host", "port", "path")
@@ -227,14 +231,25 @@ def _database_in(path: str) -> dict[str, str]:
         return {}
 
 
+def _database_of_group(path: str) -> dict[str, str]:
+    if path and not path.isdecimal():
+        raise ValueError("a group has no service name: its path can only be a database, as in /0")
+    return _database_in(path)
+
+
 def _one_address(host: str, options: dict[str, str]) -> str:
     if "," in host:
-        raise ValueError("it names several hosts: those are for redis+cluster:// or redis+sentinel://")
+        raise ValueError("it names several hosts: those are for redis+group://, redis+cluster:// or redis+sentinel://")
     if host.endswith(":0"):
         raise ValueError("there is no port 0")
     if not host or host.startswith(":"):
         host = options.get("host", "localhost") + host
     return _address(host, int(options.get("port", REDIS_PORT)))
+
+
+def server_address(host_and_port: str) -> str:
+    """The address of a Redis server as `RedisUrl.seeds` has it. Raises ValueError."""
+    return _address(host_and_port, REDIS_PORT)
 
 
 def _address(host_and_port: str, default_port: int) -> str:

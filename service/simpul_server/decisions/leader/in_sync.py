@@ -24,11 +24,14 @@ from typing import NamedTuple
 import msgspec
 
 from simpul_server.decisions.decide import Decisions
+from simpul_server.decisions.leader.group.core.membership import first_sets
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.leader.replica_removal import RemovalCheck
+from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.decisions.replicated.accepted import is_accepted_primary
 from simpul_server.decisions.replicated.commands import SINCE, InSync, KeepInSync, Replica
 from simpul_server.decisions.replicated.machine import DecisionMachine
+from simpul_server.error_registry import StoreTooFewReplicas
 from simpul_server.raft.messages import NodeId
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.incarnation import Incarnation
@@ -36,6 +39,7 @@ from simpul_server.store.connection.link import Link
 from simpul_server.store.durability.replica_probe import Probe, Problem, ReplicaProber
 from simpul_server.store.durability.replication import Replication, replication_of
 from simpul_server.store.topology.electors import Electors
+from simpul_server.store.topology.group import default_minimum
 from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
@@ -138,8 +142,14 @@ class InSyncControl:
     async def for_new_generation(
         self, connected: Mapping[Link, Incarnation], run_ids: Collection[str]
     ) -> tuple[InSync, ...]:
-        """The first sets of a generation. `run_ids`: those of all its primaries. Raises the store's errors."""
+        """The first sets of a generation. `run_ids`: those of all its primaries.
+
+        Raises Refused or the store's errors."""
         sets = await self._next_sets(connected, run_ids, queried=connected)
+        if self._primaries.group is not None:
+            if (in_group := first_sets(sets, self._machine.state)) is None:
+                raise Refused(StoreTooFewReplicas())
+            return in_group
         reached = {incarnation.run_id for incarnation in connected.values()}
         return tuple(_with_complete(new, new.replicas) if new.primary in reached else new for new in sets)
 
@@ -155,7 +165,7 @@ class InSyncControl:
         queried = [
             link
             for link, primary in connected.items()
-            if self._policy.minimum or state.in_sync_of(primary.run_id) or _has_replicas(link)
+            if self._minimum(0) or state.in_sync_of(primary.run_id) or _has_replicas(link)
         ]
         sets = await self._next_sets(connected, [primary.run_id for primary in state.primaries], queried)
         if sets != before:
@@ -191,7 +201,7 @@ class InSyncControl:
         if replication is None:
             return before
         current = offers.with_info(info)
-        minimum = current.min_replicas_to_write(configured) if self._policy.minimum is None else self._policy.minimum
+        minimum = self._minimum(current.min_replicas_to_write(configured))
         replication_id = current.info.get("master_replid", "")
         members = before.replicas if before else ()
         if before is not None and before.replication_id != replication_id:
@@ -208,6 +218,12 @@ class InSyncControl:
         backups = _backup_run_ids(before, probes.values(), replicas) if self._primaries.has_one_address else ()
         in_sync = InSync(primary.run_id, replication_id, tuple(replicas), minimum, blocked_reason, backups)
         return _with_complete(in_sync, self._caught_up(watched, replication, members))
+
+    def _minimum(self, min_replicas_to_write: int) -> int:
+        if self._policy.minimum is not None:
+            return self._policy.minimum
+        group = self._primaries.group
+        return max(min_replicas_to_write, default_minimum(group.url) if group else 0)
 
     async def _next_members(
         self,
@@ -229,7 +245,9 @@ class InSyncControl:
         ]
         leaving = [member for member in members if member.address not in keeping_up]
         disconnected = [member for member in leaving if member.address not in replication.copied]
-        silent_since = watched.silent_since(now, replication, members)
+        # In a group only the log promotes a replica, so nobody needs to be asked before one leaves.
+        is_group = self._primaries.group is not None
+        silent_since = {} if is_group else watched.silent_since(now, replication, members)
         watched.removal.note_successors(self._node_statuses.successors_of(replication_id, self._machine.state))
         probes, obstacles = await asyncio.gather(
             watched.prober.probe(keeping_up, replication, replication_id),
@@ -242,10 +260,7 @@ class InSyncControl:
         ]
         backups: list[Replica] = []
         for address, probe in probes.items():
-            member = by_address.get(address)
-            is_same = member is not None and (member.run_id == probe.run_id or probe.problem is Problem.UNREACHABLE)
-            is_unchanged = is_same and not by_address[address].is_excused
-            replica = by_address[address] if is_unchanged else Replica(address, probe.run_id)
+            replica = _probed(address, probe, by_address.get(address), is_group=is_group)
             (backups if probe.is_backup else replicas).append(replica)
         backups.sort(key=lambda backup: (backup.address not in by_address, backup.address))
         reasons = (
@@ -267,6 +282,19 @@ class InSyncControl:
             watched.catch_up_offset = replication.offset
         caught_up = {address for address, copied in replication.copied.items() if copied >= watched.catch_up_offset}
         return [replica for replica in members if replica.address in caught_up]
+
+
+def _probed(address: str, probe: Probe, member: Replica | None, *, is_group: bool) -> Replica:
+    """A replica that keeps up. It stays the `member` that it was, unless the probe has found another process."""
+    run_id = probe.run_id or (probe.run_id_if_clock_ahead if is_group else "")
+    is_clock_ahead = bool(run_id) and probe.problem is Problem.CLOCK_AHEAD
+    if member is None or member.is_excused:
+        return Replica(address, run_id, is_clock_ahead=is_clock_ahead)
+    if probe.problem is Problem.UNREACHABLE:
+        return member
+    return msgspec.structs.replace(
+        member if member.run_id == run_id else Replica(address, run_id), is_clock_ahead=is_clock_ahead
+    )
 
 
 def _excused(member: Replica) -> Replica:

@@ -10,7 +10,13 @@ from simpul_server.decisions.leader.lost_disks import LostDisks
 from simpul_server.decisions.leader.reconciler import Reconciler
 from simpul_server.decisions.node.leader_connection import LeaderConnection, NotDelivered
 from simpul_server.decisions.replicated.commands import Outcome, refused
-from simpul_server.error_registry import DecisionUnknown, MemberUnknown, NotCommitted, RaftMessageInvalid
+from simpul_server.error_registry import (
+    DecisionUnknown,
+    FailoverRefused,
+    MemberUnknown,
+    NotCommitted,
+    RaftMessageInvalid,
+)
 from simpul_server.errors import SimpulError
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.peers.connection import Unreachable
@@ -73,6 +79,15 @@ class MoveMember(msgspec.Struct, array_like=True, frozen=True, tag="move_member"
     by: str = ""
 
 
+class FailOver(msgspec.Struct, array_like=True, frozen=True, tag="fail_over"):
+    """Make the server at `address` the primary of the replication group; if it is empty, the best replica."""
+
+    address: str
+    accepts_loss: bool
+    request_id: str
+    by: str = ""
+
+
 class Nodes(msgspec.Struct, array_like=True, frozen=True, tag="nodes"):
     pass
 
@@ -93,7 +108,7 @@ class NodeView(msgspec.Struct, frozen=True):
 
 _encoder = msgspec.msgpack.Encoder()
 MemberRequest = ChangeMember | ReplaceMember | MoveMember
-LeaderRequest = Activate | GoBack | DeclareLost | MemberRequest | Nodes
+LeaderRequest = Activate | GoBack | DeclareLost | MemberRequest | FailOver | Nodes
 _request_decoder: msgspec.msgpack.Decoder[LeaderRequest] = msgspec.msgpack.Decoder(LeaderRequest)
 _outcome_decoder = msgspec.msgpack.Decoder(Outcome)
 
@@ -126,6 +141,8 @@ class LeaderRequests:
         if isinstance(request, DeclareLost):
             await self._lost_disks.declare(request.node, request.disk, request.request_id, by=request.by)
             return {}
+        if isinstance(request, FailOver):
+            return {"address": await self._fail_over(request)}
         if not isinstance(request, Nodes):
             await self._change_members(request)
             return {}
@@ -142,6 +159,13 @@ class LeaderRequests:
             )
             for node, latest in self._reconciler.node_statuses.latest.items()
         }
+
+    async def _fail_over(self, request: FailOver) -> str:
+        if (group := self._reconciler.group) is None:
+            raise FailoverRefused(reason="the leader's REDIS_URL names no replication group")
+        return await group.fail_over(
+            request.address, request.request_id, accepts_loss=request.accepts_loss, by=request.by
+        )
 
     async def _change_members(self, request: MemberRequest) -> None:
         membership = self._reconciler.membership
@@ -175,6 +199,12 @@ class LeaderClient:
         """Declare a disk lost. Raises the errors of `LostDisks.declare`."""
         # The request has a request id, because it may arrive twice.
         await self._send(DeclareLost(node, disk, request_id or system_calls.token(16), by))
+
+    async def fail_over(self, address: str, request_id: str | None, *, accepts_loss: bool, by: str) -> str:
+        """Returns the address of the chosen server. Raises the errors of `GroupControl.fail_over`."""
+        # The request has a request id, because it may arrive twice.
+        request = FailOver(address, accepts_loss, request_id or system_calls.token(16), by)
+        return str((await self._send(request))["address"])
 
     async def change_member(self, what: Change, url: str, *, by: str = "") -> None:
         """Change the membership. If the leader itself is removed or demoted, it transfers leadership first, and the

@@ -24,6 +24,10 @@ The timeout must outlast an election, or connection attempts fail needlessly."""
 REPORT_RETRY_S = 1.25
 """After this many seconds, a connection that waits asks the leader again. The leader's own link may notice a change of
 Redis up to a second later than this one, and only then can it name the cause."""
+WRONG_URL = (
+    "the cluster uses a replication group, and this node's REDIS_URL names none. Give it the URL of the other nodes. "
+    "To leave the group, stop all nodes first"
+)
 
 
 class CurrentFence(Protocol):
@@ -86,6 +90,8 @@ class Admission:
         return StoreUnblessed(address=link.address, incarnation=accepted, reason=self._why_unaccepted(response))
 
     def _why_unaccepted(self, response: Answer | None) -> str:
+        if has_wrong_url(self._primaries, self._machine.state):
+            return WRONG_URL
         if response is None:
             return "there is no leader to accept it"
         if response.trouble:
@@ -93,6 +99,12 @@ class Admission:
         if not self._machine.state.primaries:
             return "the leader has not accepted a Redis yet"
         return "the leader reaches a different Redis"
+
+
+def has_wrong_url(primaries: Primaries, state: State) -> bool:
+    """Whether the cluster uses a replication group, and this node does not. It would miss a failover, and its writes
+    would not be counted in the data."""
+    return state.group is not None and primaries.group is None
 
 
 def accepted_of(state: State) -> Accepted:

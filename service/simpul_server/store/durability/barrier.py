@@ -65,6 +65,8 @@ _PING = _pack(("PING",))
 _WAIT_FOR_FSYNC = _pack(("WAITAOF", 1, 0, FSYNC_WAIT_MS))
 _WRITE = "redis.call('DEL', KEYS[1]) redis.call('SET', KEYS[1], '') return redis.call('DEL', KEYS[1])"
 """The dummy write, which leaves no Redis key behind. It begins with DEL, because a full Redis then lets it continue."""
+_COUNTING_WRITE = "redis.call('DEL', KEYS[1]) return redis.call('INCR', KEYS[2])"
+"""The dummy write in a replication group. After a restart, the copy with the most rounds has the most writes."""
 _LOST_CONTACT = ("NOREPLICAS", "CLUSTERDOWN", "cluster is down")
 """Texts in the errors of a primary that has lost contact with its replicas or its cluster.
 
@@ -107,11 +109,14 @@ class Barrier:
         *,
         client_name: str,
         timeout_s: float,
+        rounds_key: bytes = b"",
     ) -> None:
-        """`keys` returns Redis keys in this primary's hash slots, for the dummy write."""
+        """`keys` returns Redis keys in this primary's hash slots, for the dummy write. With a `rounds_key`, that write
+        counts the rounds there."""
         self._server = server
         self._incarnation = incarnation
         self._keys = keys
+        self._rounds_key = rounds_key
         self._client_name = client_name
         self._timeout_s = timeout_s
         self._loop = asyncio.get_running_loop()
@@ -302,6 +307,8 @@ class Barrier:
         keys = self._keys()
         if not keys:
             return _pack(("EVAL", "return redis.error_reply('no slot')", 0))
+        if self._rounds_key:
+            return _pack(("EVAL", _COUNTING_WRITE, 2, keys[0], self._rounds_key))
         return _pack(("EVAL", _WRITE, 1, keys[self._refused_writes % len(keys)]))
 
     def _release_confirmed(self, now: Replication) -> None:

@@ -10,6 +10,8 @@ from simpul_server.store.connection.dial import DialError
 from simpul_server.store.topology.ask_majority import survey
 from simpul_server.store.topology.cluster import ask_for_map
 from simpul_server.store.topology.cluster_map import owners
+from simpul_server.store.topology.group_connection import describe_error, survey_group
+from simpul_server.store.topology.group_view import ServerView
 from simpul_server.store.topology.sentinel import Sentinels
 
 _CLIENT_NAME = "simpul-command"
@@ -26,6 +28,8 @@ async def find_primaries(partitions: Sequence[Partition], url: RedisUrl, timeout
         return dict.fromkeys(partitions, url.server(url.seeds[0]))
     if url.topology is Topology.SENTINEL:
         return dict.fromkeys(partitions, await Sentinels(url, client_name=_CLIENT_NAME, timeout_s=timeout_s).primary())
+    if url.topology is Topology.GROUP:
+        return dict.fromkeys(partitions, await _primary_of_group(url, partitions[0], timeout_s))
     ask = partial(ask_for_map, client_name=_CLIENT_NAME, timeout_s=timeout_s)
     views, failures = await survey([url.server(seed) for seed in url.seeds], ask, timeout_s)
     if not views:
@@ -37,6 +41,16 @@ async def find_primaries(partitions: Sequence[Partition], url: RedisUrl, timeout
             raise DialError(f"no primary of the cluster serves partition {partition.number}")
         primaries[partition] = url.server(address)
     return primaries
+
+
+async def _primary_of_group(url: RedisUrl, partition: Partition, timeout_s: float) -> Server:
+    """Only the Raft log names the primary. After a failover, a replaced one that still runs has an older generation."""
+    results = await survey_group(url, url.seeds, partition, client_name=_CLIENT_NAME, timeout_s=timeout_s)
+    primaries = [view for view in results.values() if isinstance(view, ServerView) and view.is_primary]
+    if not primaries:
+        errors = (f". {at}: {describe_error(error)}" for at, error in results.items() if isinstance(error, Exception))
+        raise DialError(f"no server of the group is a primary: `simpul status` says why{''.join(errors)}")
+    return url.server(max(primaries, key=lambda view: view.progress.generation).address)
 
 
 def redis_cli(url: RedisUrl, address: str | None) -> list[str]:

@@ -17,6 +17,7 @@ from simpul_server.store.connection.link import Link, LinkSettings
 from simpul_server.store.connection.redis_permissions import Rights
 from simpul_server.store.connection.subscriber import Subscriber
 from simpul_server.store.topology.cluster import Cluster, Redirection
+from simpul_server.store.topology.group import Group
 from simpul_server.store.topology.moving_address import MovingAddress
 from simpul_server.store.topology.observer import Observer
 from simpul_server.store.topology.routes import Routes
@@ -50,6 +51,11 @@ class Primaries(Routes):
     @property
     def is_cluster(self) -> bool:
         return isinstance(self.finder, Cluster)
+
+    @property
+    def group(self) -> Group | None:
+        """The finder, if REDIS_URL names a replication group."""
+        return self.finder if isinstance(self.finder, Group) else None
 
     @property
     def has_one_address(self) -> bool:
@@ -157,6 +163,8 @@ def primaries_of(redis_url: str, keys: Keys, settings: LinkSettings) -> Primarie
     rights = Rights(keys, of_redis_cluster=url.topology is Topology.CLUSTER)
     if url.topology is Topology.CLUSTER:
         return _clustered(url, keys, settings, rights)
+    if url.topology is Topology.GROUP:
+        return _grouped(url, keys, settings, rights)
     if url.topology is Topology.SENTINEL:
         sentinels = Sentinels(url, client_name=settings.client_name, timeout_s=settings.timeout_s)
         locate, name = sentinels.primary, sentinels.name
@@ -167,18 +175,36 @@ def primaries_of(redis_url: str, keys: Keys, settings: LinkSettings) -> Primarie
 
         sentinels, locate, name = None, only_server, url.seeds[0]
 
-    def changed() -> None:
-        primaries.update_table()
-
-    link = Link(locate, name, settings, rights, changed, server_at=url.server)
-    primaries = Primaries(url, keys, link, lambda _: link)
-    primaries.assign(dict.fromkeys(range(len(keys.partitions)), name))
+    primaries, link = _with_one_link(url, keys, partial(Link, locate, name, settings, rights, server_at=url.server))
     if sentinels is not None:
         primaries.finder = sentinels
         sentinels.on_switch = link.follow
     else:
         observer = Observer(link, url.server, keys.partitions[0], client_name=f"{settings.client_name}-address")
         primaries.finder = primaries.moving_address = MovingAddress(link, observer)
+    return primaries
+
+
+def _with_one_link(
+    url: RedisUrl, keys: Keys, create_link: Callable[[Callable[[], None]], Link]
+) -> tuple[Primaries, Link]:
+    """One primary has all partitions. `create_link` gets the function that the link calls after each change."""
+
+    def changed() -> None:
+        primaries.update_table()
+
+    link = create_link(changed)
+    primaries = Primaries(url, keys, link, lambda _: link)
+    primaries.assign(dict.fromkeys(range(len(keys.partitions)), link.address))
+    return primaries, link
+
+
+def _grouped(url: RedisUrl, keys: Keys, settings: LinkSettings, rights: Rights) -> Primaries:
+    group = Group(url, keys.partitions[0], client_name=settings.client_name)
+    settings = settings._replace(rounds_key=group.partition.rounds)
+    create_link = partial(Link, group.primary, ", ".join(url.seeds), settings, rights, server_at=url.server)
+    primaries, group.link = _with_one_link(url, keys, create_link)
+    primaries.finder = group
     return primaries
 
 

@@ -1,0 +1,242 @@
+"""Keeps one server of a replication group the primary, and makes the others its replicas.
+
+The leader first commits its choice, and only then changes roles. The choice freezes the in-sync set until a generation
+accepts the new primary. The chosen replica thus stays in the old primary's set, and the old primary acknowledges
+nothing that the new one lacks. So a needless failover costs a pause, but no data.
+
+The work is done in passes. A pass depends only on the log and on the servers, so a new leader continues where the last
+one stopped.
+"""
+
+import asyncio
+import logging
+from collections.abc import Callable
+from math import inf
+
+from simpul_server.decisions.leader.group.core import choice, roles, triggers
+from simpul_server.decisions.leader.group.core.choice import NoChoice, OwnedByAnother
+from simpul_server.decisions.leader.group.core.eligibility import eligible_run_ids
+from simpul_server.decisions.leader.group.core.triggers import Trigger
+from simpul_server.decisions.leader.group.peers import SURVEY_S, Peers
+from simpul_server.decisions.leader.group.watch import Watch
+from simpul_server.decisions.member import Member
+from simpul_server.decisions.replicated.commands import ChoosePrimary
+from simpul_server.decisions.replicated.state import State
+from simpul_server.error_registry import DecisionUnknown, NotCommitted
+from simpul_server.raft.messages import NodeId
+from simpul_server.runtime import system_calls
+from simpul_server.runtime.clock import steady_s
+from simpul_server.store.topology.group import Group
+from simpul_server.store.topology.group_view import UNASSIGNED, ServerView
+
+log = logging.getLogger("simpul.decisions")
+
+CATCH_UP_S = 0.2
+"""How long the chosen replica may take to receive the rest of the old primary's stream."""
+_CATCH_UP_POLL_S = 0.005
+_ROLE_STEPS = 4
+"""See core/roles.py."""
+
+
+class Failover:
+    """The passes of one term. Only one of its coroutines may run at a time."""
+
+    def __init__(
+        self, member: Member, group: Group, peers: Peers, *, failover_s: float, is_in_term: Callable[[], bool]
+    ) -> None:
+        self.watch = Watch(group, member.machine.state.cluster_id, self.confirm_leadership)
+        self._member = member
+        self._group = group
+        self._peers = peers
+        self._failover_s = failover_s
+        self._is_in_term = is_in_term
+        self._impairment: tuple[Trigger, bool] | None = None
+        """How the primary is impaired, and whether a better one is in sight."""
+        self._impaired_since_s = inf
+        self._silent_run_id = ""
+        """The primary that was last replaced for its silence."""
+        self._false_alarm_at_s = -inf
+
+    @property
+    def _state(self) -> State:
+        return self._member.machine.state
+
+    async def run_pass(self) -> None:
+        """Raises NoChoice, or the errors of decisions."""
+        if voter := self._peers.voter_of_other_group():
+            await self._peers.hand_over(voter, "most nodes have other servers in REDIS_URL than this one")
+            raise NoChoice("the leader's REDIS_URL names other servers than that of most nodes. Correct it")
+        await self.watch.refresh()
+        if self._state.group is None:
+            await self._choose_first_primary()
+        elif trigger := self._why_lost():
+            await self._replace_lost_primary(trigger)
+        elif trigger := self._why_impaired_for_long():
+            await self._replace_impaired_primary(trigger)
+        await self.assign_roles()
+        await self._publish_owner()
+
+    # The first primary
+
+    async def _choose_first_primary(self) -> None:
+        self.require_sole_control()
+        await self._choose(choice.next_primary(self.watch.observed, self._state), "the group has none yet")
+
+    def require_sole_control(self) -> None:
+        """Raises NoChoice unless the nodes may begin to manage the group. No operator can override this."""
+        views, state = self.watch.observed.views, self._state
+        if nodes := self._peers.without_this_group():
+            raise NoChoice(
+                f"the first primary is chosen when every node runs with the same group in REDIS_URL. "
+                f"Start {', '.join(nodes)} with it"
+            )
+        if watched := [view.address for view in views if view.has_sentinel]:
+            raise NoChoice(f"a sentinel watches {', '.join(watched)}. Stop and disable every sentinel")
+        choice.require_no_other_owner(views, state)
+        if others := self.watch.other_clusters - state.adopted.keys():
+            self.watch.close()  # if both clusters have just started, the other one can then go on
+            raise NoChoice(f"the cluster {min(others)} manages these servers. Give each cluster its own")
+
+    # A lost primary
+
+    def _why_lost(self, *, early_by_s: float = SURVEY_S) -> Trigger | None:
+        """The other nodes are asked during the last part of the time for which the primary may be silent."""
+        state, observed = self._state, self.watch.observed
+        if state.group is None:
+            return None
+        if any(view.run_id == self._silent_run_id for view in observed.views):
+            self._silent_run_id, self._false_alarm_at_s = "", steady_s()
+        factor = triggers.patience_factor(observed, state, false_alarm_age_s=steady_s() - self._false_alarm_at_s)
+        contact = self.watch.contact(state.group.choice.address)
+        return triggers.why_lost(contact, state, factor * self._failover_s - early_by_s)
+
+    async def _replace_lost_primary(self, trigger: Trigger) -> None:
+        """A fault of this node's network looks like a fault of the servers. So unless the primary is certainly gone and
+        a successor is at hand, the other nodes are asked, and one that reaches more takes over."""
+        if trigger is Trigger.SILENT or choice.best_eligible(self.watch.observed, self._state) is None:
+            reached = await self._peers.survey(self.watch.observed.views)
+            await self.watch.refresh()
+            if trigger is not self._why_lost(early_by_s=0):
+                return
+            if node := self._node_that_reaches_primary(reached) or self._node_that_reaches_successor(reached):
+                await self._peers.hand_over(node, "it reaches more servers")
+                return
+        assert self._state.group is not None  # noqa: S101 - it has lost its primary
+        lost = self._state.group.choice
+        try:
+            successor = choice.next_primary(self.watch.observed, self._state)
+        except OwnedByAnother:
+            raise
+        except NoChoice as error:
+            raise NoChoice(f"the primary {lost.address} {trigger.value}, and {error}") from None
+        await self._choose(successor, f"the primary {lost.address} {trigger.value}")
+        self._silent_run_id = lost.run_id if trigger is Trigger.SILENT else ""
+
+    def _node_that_reaches_primary(self, reached: dict[NodeId, list[str]]) -> NodeId | None:
+        """One of the voters, if most of them reach the primary and this node does not."""
+        run_id = self._state.group.choice.run_id if self._state.group else ""
+        if run_id in reached[self._member.id] or run_id not in triggers.reached_by_majority(
+            reached, self._peers.voters
+        ):
+            return None
+        return next(node for node, run_ids in reached.items() if run_id in run_ids)
+
+    def _node_that_reaches_successor(self, reached: dict[NodeId, list[str]]) -> NodeId | None:
+        """A voter that reaches more servers than this node, among them one that may be eligible."""
+        own = {view.run_id for view in self.watch.observed.views}
+        unseen = eligible_run_ids(self._state) - own - {self._state.group.choice.run_id if self._state.group else ""}
+        better = (node for node, run_ids in reached.items() if unseen.intersection(run_ids) and len(run_ids) > len(own))
+        return next((node for node in better if node != self._member.id), None)
+
+    # An impaired primary
+
+    def _why_impaired(self) -> Trigger | None:
+        state = self._state
+        is_used = state.group is not None and self._peers.do_most_use(state.group.choice.run_id)
+        return triggers.why_impaired(self.watch.observed.views, state, do_most_nodes_use_it=is_used)
+
+    def _why_impaired_for_long(self) -> Trigger | None:
+        """The time begins anew when a successor appears. Replicas that come back need a moment to reconnect."""
+        observed, impairment = self.watch.observed, None
+        if trigger := self._why_impaired():
+            replicas = [view.run_id for view in observed.views if not view.is_primary]
+            impairment = trigger, triggers.better_primary(trigger, observed, self._state, replicas) is not None
+        if impairment != self._impairment:
+            self._impairment, self._impaired_since_s = impairment, steady_s()
+        return trigger if steady_s() - self._impaired_since_s >= triggers.IMPAIRED_S else None
+
+    async def _replace_impaired_primary(self, trigger: Trigger) -> None:
+        reached = await self._peers.survey(self.watch.observed.views)
+        await self.watch.refresh()
+        if trigger is not self._why_impaired_for_long():
+            return
+        self._impaired_since_s = steady_s()
+        common = triggers.reached_by_majority(reached, self._peers.voters)
+        if successor := triggers.better_primary(trigger, self.watch.observed, self._state, common):
+            await self._choose(successor, f"the primary {trigger.value}")
+        elif node := self._node_that_reaches_successor(reached):
+            await self._peers.hand_over(node, "it reaches more servers")
+
+    # Committing a choice
+
+    async def _choose(self, view: ServerView, because: str) -> None:
+        await self.commit(choice.command_for(view, self.watch.observed, self._state), because)
+
+    async def commit(self, command: ChoosePrimary, because: str, request_id: str = "", *, by: str = "") -> None:
+        """Returns only when the outcome is known, or the term has ended. Otherwise this leader could go on changing
+        roles for the old choice while the new one takes effect."""
+        request_id = request_id or system_calls.token(16)
+        while True:
+            try:
+                await self._member.decisions.propose(command, request_id, by=by)
+                break
+            except DecisionUnknown:
+                if not self._is_in_term():
+                    raise
+        log.warning("Redis group: %s becomes the primary, because %s", command.choice.address, because)
+        self._impairment = None
+
+    async def confirm_leadership(self) -> None:
+        """Raises NotCommitted unless this node still leads, and knows every earlier decision."""
+        await self._member.decisions.confirm_read()
+        if not self._is_in_term():
+            raise NotCommitted(reason="this node is no longer the leader")
+
+    # Changing roles
+
+    async def assign_roles(self) -> None:
+        """Takes the steps of `roles.next_changes`, as far as the servers respond."""
+        for _ in range(_ROLE_STEPS):
+            changes = roles.next_changes(self.watch.observed.views, self._state)
+            if not changes or not self._is_in_term():
+                return
+            await self.watch.change_roles(changes)
+            if changes[0].follows == UNASSIGNED:
+                await self._let_chosen_catch_up()
+            else:
+                self._group.follow_again()
+
+    async def _let_chosen_catch_up(self) -> None:
+        """The rest of the stream is not acknowledged. But a server that is ahead of the new primary would need a full
+        copy, and writes may have to wait for that."""
+        until_s = steady_s() + CATCH_UP_S
+        while steady_s() < until_s:
+            views = self.watch.observed.views
+            chosen = roles.chosen_view(views, self._state)
+            if chosen is None or not chosen.is_linked:
+                return
+            if all(view.offset <= chosen.offset for view in views if view.replication_id == chosen.replication_id):
+                return
+            await asyncio.sleep(_CATCH_UP_POLL_S)
+            await self.watch.refresh()
+
+    async def _publish_owner(self) -> None:
+        """Marks the data as managed by this cluster, and lists the eligible processes in it for readiness probes."""
+        state = self._state
+        primary = roles.chosen_view(self.watch.observed.views, state)
+        if primary is None or not primary.is_primary:
+            return
+        choice.require_no_other_owner([primary], state)
+        in_sync = " ".join(sorted(eligible_run_ids(state)))
+        if not state.is_promoting and (primary.owner, primary.published_in_sync) != (state.cluster_id, in_sync):
+            await self.watch.publish_owner(primary, in_sync)

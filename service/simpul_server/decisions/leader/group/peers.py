@@ -1,0 +1,92 @@
+"""What the other nodes contribute to a failover: which servers their REDIS_URL names, and which ones they reach."""
+
+import asyncio
+import logging
+from collections import Counter
+from collections.abc import Collection
+from contextlib import suppress
+
+import msgspec
+
+from simpul_server.decisions.leader.node_status import NodeStatuses
+from simpul_server.decisions.member import Member
+from simpul_server.raft.messages import NodeId
+from simpul_server.raft.peers.connection import request_once
+from simpul_server.store.topology.group import Group
+from simpul_server.store.topology.group_view import ServerView
+
+log = logging.getLogger("simpul.decisions")
+
+SURVEY_PATH = "/raft/redis-group"
+SURVEY_S = 0.5
+"""How long a node tries to reach each server."""
+HAND_OVER_S = 0.5
+_SURVEY_DEADLINE_S = SURVEY_S + 0.2
+
+
+class Peers:
+    def __init__(self, member: Member, group: Group, node_statuses: NodeStatuses) -> None:
+        self._member = member
+        self._group = group
+        self._node_statuses = node_statuses
+
+    @property
+    def voters(self) -> int:
+        return len(self._member.members.voters)
+
+    def have_most_reported(self) -> bool:
+        return 2 * len(self._live_voters()) > self.voters
+
+    def do_most_use(self, run_id: str) -> bool:
+        """Whether most voters are connected to this process, according to their reports."""
+        latest = self._node_statuses.latest
+        return 2 * sum(run_id in latest[node].report.run_ids for node in self._live_voters()) > self.voters
+
+    def _live_voters(self) -> list[NodeId]:
+        live = self._node_statuses.live(self._member.machine.state)
+        return [node for node in live if node in self._member.members.voters]
+
+    # Their REDIS_URL
+
+    def without_this_group(self) -> list[str]:
+        """The names of the nodes that name other servers, or have not reported. A silent node may run an earlier
+        release, which would exit at the first choice. A founder that has never run does not count."""
+        member, latest, own = self._member, self._node_statuses.latest, sorted(self._group.url.seeds)
+        known = (node for node in member.members.names if node in latest or node in member.machine.state.nodes)
+        others = (node for node in known if node not in latest or sorted(latest[node].report.group) != own)
+        return sorted(map(member.name_of, others))
+
+    def voter_of_other_group(self) -> NodeId | None:
+        """One of the voters, if most of them name the same group and this node names other servers."""
+        groups = {node: frozenset(self._node_statuses.latest[node].report.group) for node in self._live_voters()}
+        counts = Counter(groups.values())
+        for node, group in groups.items():
+            if group and group != frozenset(self._group.url.seeds) and 2 * counts[group] > self.voters:
+                return node
+        return None
+
+    # The servers that they reach
+
+    async def survey(self, own_views: Collection[ServerView]) -> dict[NodeId, list[str]]:
+        """The run ids of the servers that each voter reaches. A voter that does not respond is left out."""
+        member = self._member
+        reached = {member.id: [view.run_id for view in own_views]}
+
+        async def ask(node: NodeId) -> None:
+            with suppress(TimeoutError):
+                async with asyncio.timeout(_SURVEY_DEADLINE_S):
+                    response = await request_once(member.network, node, SURVEY_PATH, b"", _SURVEY_DEADLINE_S)
+                    if response is not None and not response.refusal:
+                        reached[node] = msgspec.msgpack.decode(response.body, type=list[str])
+
+        await asyncio.gather(*(ask(node) for node in member.members.voters if node != member.id))
+        return reached
+
+    async def handle_survey(self, _: NodeId, __: bytes) -> bytes:
+        """Responds to the leader's `survey`."""
+        results = (await self._group.survey(SURVEY_S)).values()
+        return msgspec.msgpack.encode([view.run_id for view in results if isinstance(view, ServerView)])
+
+    async def hand_over(self, node: NodeId, because: str) -> None:
+        log.warning("Redis group: %s should lead, because %s", self._member.name_of(node), because)
+        await self._member.runner.hand_over(HAND_OVER_S, node)

@@ -1,0 +1,122 @@
+"""The state of each server of a replication group, and what stands in the way of its next failover.
+
+Each node asks the servers itself. So this needs no leader, and a server that has just restarted never shows as in sync.
+"""
+
+from collections.abc import Iterator, Mapping
+from typing import Literal
+
+import msgspec
+
+from simpul_server.decisions.leader.group.core.eligibility import is_eligible, minimum_of
+from simpul_server.decisions.leader.group.core.roles import chosen_view, why_unused
+from simpul_server.decisions.replicated.machine import DecisionMachine
+from simpul_server.decisions.replicated.state import State
+from simpul_server.store.topology.group import Group
+from simpul_server.store.topology.group_connection import describe_error
+from simpul_server.store.topology.group_view import START_OPTION, ServerView
+
+ServerState = Literal["primary", "promoting", "in_sync", "backup", "syncing", "unassigned", "unused", "unreachable"]
+Results = Mapping[str, ServerView | Exception]
+
+
+class GroupServer(msgspec.Struct, frozen=True):
+    """One server of a replication group."""
+
+    address: str
+    """Its address in `REDIS_URL`."""
+    state: ServerState
+    """`promoting`: chosen, but not accepted yet. `in_sync`: it has every acknowledged write, and can take over.
+    `backup`: it replicates with `replica-priority 0`. `syncing`: it is loading, copying or catching up. `unassigned`:
+    it waits for a role. `unused`: the leader leaves it alone."""
+    detail: str = ""
+    """Why it is in that state, and what to do; empty if there is nothing to add."""
+    version: str | None = None
+    """Product and version; null if it is unreachable."""
+    generation: int | None = None
+    """Generation of its data; null if it has none of this `CLUSTER_NAME`, or that cannot be read."""
+    rounds: int | None = None
+    """A counter in its data. Within a generation, the server with the highest one has the most writes."""
+
+
+async def group_servers(group: Group | None, machine: DecisionMachine) -> list[GroupServer]:
+    """Empty without a group."""
+    return describe_servers(await group.survey_for_status(), machine.state) if group else []
+
+
+async def group_obstacles(group: Group | None, machine: DecisionMachine) -> list[tuple[str, str]]:
+    """Why a failover would fail or do harm, each with what to do. Empty without a group."""
+    if group is None:
+        return []
+    obstacles = list(_obstacles(await group.survey_for_status(), machine.state))
+    refusals = (refusal.partition("). ") for refusal in group.notice.refusals)
+    return obstacles + [(f"{cause}).", f"{action}.") if action else (f"{cause}.", "") for cause, _, action in refusals]
+
+
+def describe_servers(results: Results, state: State) -> list[GroupServer]:
+    primary = chosen_view(_views(results), state)
+    servers = []
+    for address, view in results.items():
+        if isinstance(view, Exception):
+            servers.append(GroupServer(address, "unreachable", describe_error(view)))
+            continue
+        generation, rounds = view.progress if view.cluster_id else (None, None)
+        servers.append(GroupServer(address, *_state_of(view, primary, state), view.version, generation, rounds))
+    return servers
+
+
+def _views(results: Results) -> list[ServerView]:
+    return [view for view in results.values() if isinstance(view, ServerView)]
+
+
+def _state_of(view: ServerView, primary: ServerView | None, state: State) -> tuple[ServerState, str]:
+    if view.is_loading:
+        return "syncing", "it is loading its data"
+    if primary is not None and view.run_id == primary.run_id:
+        return "primary" if view.is_primary and not state.is_promoting else "promoting", ""
+    if primary is not None and view.follows == primary.address:
+        return _state_of_replica(view, primary, state)
+    if primary is not None and (reason := why_unused(view, primary, state)):
+        return "unused", reason
+    if view.is_unassigned:
+        return "unassigned", ""
+    return "unassigned", f"it replicates {view.follows}" if view.follows else "it runs as a primary"
+
+
+def _state_of_replica(view: ServerView, primary: ServerView, state: State) -> tuple[ServerState, str]:
+    if view.is_linked and view.is_backup:
+        return "backup", ""
+    if view.is_linked and is_eligible(view, state) and not state.is_promoting:
+        return "in_sync", ""
+    if view.is_linked:
+        return "syncing", "it is catching up"
+    if view.release < primary.release:
+        return "syncing", f"it may be unable to load a full copy from {primary.version}. If this lasts, upgrade it"
+    if view.awaits_copy:
+        return "syncing", "it is receiving a full copy"
+    return "syncing", "it is connecting to the primary. If this lasts, read its log, and check masterauth"
+
+
+def _obstacles(results: Results, state: State) -> Iterator[tuple[str, str]]:
+    if watched := [view.address for view in _views(results) if view.has_sentinel]:
+        yield f"A sentinel watches {', '.join(watched)}, and can undo a failover.", "Stop and disable every sentinel."
+    servers, primary = describe_servers(results, state), chosen_view(_views(results), state)
+    if state.group is None or primary is None or state.is_promoting:
+        return  # that is a fault, and not a risk
+    if not state.group.chosen_run_ids.get(primary.run_id):
+        yield (
+            f"{primary.address} was a primary before the cluster chose it. If it restarts as one, it can empty its "
+            "replicas.",
+            f"Put {START_OPTION} on the command line of every server, and run `simpul redis failover`.",
+        )
+    for server in servers:
+        if server.state == "unused":
+            cause, _, action = server.detail.partition(". ")
+            yield f"{server.address} is not used: {cause}.", f"{action}."
+    replicas = [server for server in servers if server.state in ("in_sync", "backup", "syncing")]
+    bring_back = "`simpul status` shows what each server lacks."
+    if not any(server.state == "in_sync" for server in servers):
+        yield f"No failover is possible: no replica of {primary.address} is in sync.", bring_back
+    elif len(replicas) <= minimum_of(state):
+        needs = f"the new primary would have {len(replicas) - 1} replicas, and writes need {minimum_of(state)}"
+        yield f"A failover of Redis at {primary.address} would not restore writes: {needs}.", bring_back
