@@ -8,6 +8,8 @@ from dataclasses import dataclass, field
 from pathlib import Path, PurePath, PurePosixPath
 from typing import NamedTuple, Self
 
+from simpul_server.store.topology.group_view import START_OPTION
+
 DEFAULT_MAXMEMORY = "2gb"
 SERVICE = "simpul"
 """The name in `sentinel monitor`."""
@@ -34,34 +36,41 @@ class Instance(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class RedisSetup:
-    """The first of `servers` starts as the primary."""
+    """With Sentinel, the first of `servers` starts as the primary. In a replication group, all start unassigned."""
 
     servers: Sequence[Instance]
     sentinels: Sequence[Instance]
     password: str = field(repr=False)
     maxmemory: str = DEFAULT_MAXMEMORY
     shared_folder: PurePath = field(default=PurePosixPath("/etc/simpul"))
-    """Has ca.pem, node.pem, redis-key.pem and a copy of START_SCRIPT."""
+    """Has ca.pem, node.pem, redis-key.pem and, for Sentinel, a copy of START_SCRIPT."""
     redis_program: str = "/usr/bin/redis-server"
     python_program: str = "/usr/bin/python3"
     script: PurePath | None = None
     """Runs instead of the copy in `shared_folder`."""
+    is_group: bool = False
+    """Whether the servers are a replication group, which the Raft leader fails over. `sentinels` is then empty."""
 
     @classmethod
-    def on_hosts(cls, hosts: Sequence[str], password: str, maxmemory: str = DEFAULT_MAXMEMORY) -> Self:
+    def on_hosts(
+        cls, hosts: Sequence[str], password: str, maxmemory: str = DEFAULT_MAXMEMORY, *, is_group: bool = False
+    ) -> Self:
         servers = [Instance(host, 6379, PurePosixPath("/var/lib/simpul-redis")) for host in hosts]
         sentinels = [Instance(host, 26379, PurePosixPath("/var/lib/simpul-sentinel")) for host in hosts]
-        return cls(servers, sentinels, password, maxmemory)
+        return cls(servers, [] if is_group else sentinels, password, maxmemory, is_group=is_group)
 
     @property
     def url(self) -> str:
+        if self.is_group:
+            servers = ",".join(server.address for server in self.servers)
+            return f"rediss+group://:{self.password}@{servers}?ssl_ca_certs={self.shared_folder}/ca.pem"
         sentinels = ",".join(sentinel.address.removesuffix(":26379") for sentinel in self.sentinels)
         options = f"sentinel_password={self.password}&ssl_ca_certs={self.shared_folder}/ca.pem"
         return f"rediss+sentinel://:{self.password}@{sentinels}/{SERVICE}?{options}"
 
     def redis_settings(self, server: Instance) -> dict[str, str]:
         primary = self.servers[0]
-        role = {} if server == primary else {"replicaof": f"{primary.host} {primary.port}"}
+        role = {} if self.is_group or server == primary else {"replicaof": f"{primary.host} {primary.port}"}
         return {
             **self._common_settings(server),
             "masterauth": self.password,
@@ -107,9 +116,12 @@ class RedisSetup:
 
     def redis_command(self, server: Instance) -> list[str]:
         """The process becomes Redis. Arguments that are appended go to Redis."""
+        conf = f"{server.folder}/redis.conf"
+        if self.is_group:
+            return [self.redis_program, conf, *START_OPTION.split()]
         peers = [f"--peer={peer.address}" for peer in self.servers if peer != server]
         sentinels = [f"--sentinel={sentinel.address}" for sentinel in self.sentinels]
-        return self.script_command("start", *peers, *sentinels, self.redis_program, f"{server.folder}/redis.conf")
+        return self.script_command("start", *peers, *sentinels, self.redis_program, conf)
 
     def sentinel_command(self, sentinel: Instance) -> list[str]:
         return [self.redis_program, f"{sentinel.folder}/sentinel.conf", "--sentinel"]
