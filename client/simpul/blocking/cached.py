@@ -12,6 +12,7 @@ from simpul.blocking.base_client import BaseClient
 from simpul.cache.caching import CachedFunction, Caching
 from simpul.cache.class_methods import class_of
 from simpul.common import function_checks
+from simpul.common.cached_property import cached_property
 from simpul.common.cancellation import shielded
 from simpul.common.decorator_order import warn_if_registered
 
@@ -91,7 +92,7 @@ class Cached(Generic[Arguments, Result]):
         keys = self._rules.keys_to_invalidate(owner, (*self._own_object, *args), kwargs)
         return self._client._run(self._client._cache_writer.invalidate(keys))
 
-    @functools.cached_property
+    @cached_property
     def _owner(self) -> type | None:
         return class_of(self)
 

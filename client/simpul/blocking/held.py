@@ -133,10 +133,16 @@ class Held(Hold):
 
     # -- notifying the program
 
+    def _set_lost(self) -> None:
+        """Sets the event only once, because a thread that has stopped at the program's exit may hold its mutex."""
+        is_checked_by_callers = isinstance(self.lost, DeadlineEvent)  # its `is_set` may call `on_lost`
+        if is_checked_by_callers or not self.lost.is_set():
+            self.lost.set()
+
     def _on_foreign_release(self) -> None:
         # `on_lost` is not called, because it may end a program that has passed its hold on deliberately.
         self._pending_on_lost.clear()
-        self.lost.set()
+        self._set_lost()
 
     def _raise_if_lost(self) -> None:
         if self._lost is not None:
@@ -145,7 +151,7 @@ class Held(Hold):
 
     def _notify_from_caller(self) -> None:
         """Sets `lost`, and starts `on_lost` in a new thread, because the caller may hold a mutex that it needs."""
-        self.lost.set()
+        self._set_lost()
         if self._pending_on_lost and not self._is_released:
             with suppress(RuntimeError):  # no thread can start, so a timer or a reader of `lost` will call it
                 start_thread(ON_LOST_THREAD, self._call_on_lost_once, self._lost)
@@ -153,7 +159,7 @@ class Held(Hold):
     def _notify_if_lost(self) -> None:
         if self._lost is None or self._is_released:
             return
-        self.lost.set()
+        self._set_lost()
         if self._pending_on_lost:
             try:
                 start_thread(ON_LOST_THREAD, self._call_on_lost_once, self._lost)

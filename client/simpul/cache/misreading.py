@@ -7,12 +7,12 @@ from collections.abc import Iterable
 from contextlib import suppress
 from datetime import date, datetime, time, timedelta
 from enum import Enum
-from functools import cached_property
 from numbers import Number
 from typing import Any
 
 import msgspec
 
+from simpul.common.cached_property import cached_property
 from simpul.common.payload import decode, encode
 from simpul.common.payload.declarations import Declaration
 from simpul.common.value_changes import Difference, differences, fields_of, is_equal, is_record, part_at

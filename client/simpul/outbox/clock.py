@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 
-from simpul.common.process import ProcessLocal, new_mutex
+from simpul.common.process import ProcessLocal, new_mutex, unless_finalizing
 
 _STEP_S = 1e-6
 
@@ -22,7 +22,7 @@ class RowClock:
 
     def next_time(self) -> float:
         """Seconds since 1970. Further calls within one tick count as microseconds."""
-        with self._mutex:
+        with unless_finalizing(self._mutex):
             now = time.time()
             self._latest = self._latest + _STEP_S if now == self._tick else now
             self._tick = now
@@ -30,7 +30,7 @@ class RowClock:
 
     def including_rows(self, reading: float) -> float:
         """Advances a reading of `time.time()` to the latest row of its tick, so that this row is not in its future."""
-        with self._mutex:
+        with unless_finalizing(self._mutex):
             return self._latest if reading == self._tick else reading
 
 
