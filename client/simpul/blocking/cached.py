@@ -15,6 +15,7 @@ from simpul.common import function_checks
 from simpul.common.cached_property import cached_property
 from simpul.common.cancellation import shielded
 from simpul.common.decorator_order import warn_if_registered
+from simpul.common.owner import thread_owner
 
 Arguments = ParamSpec("Arguments")
 Others = ParamSpec("Others")
@@ -44,13 +45,14 @@ class Cached(Generic[Arguments, Result]):
         key = self._rules.key(all_args, kwargs)
         if key is None:
             return function_checks.finished(self._function, self._function(*args, **kwargs))
-        found = self._client._run(self._rules.lookup(key))
+        found = self._client._run(self._rules.lookup(key, thread_owner))
         if found.entry is not None and found.is_usable_as_is:
             return found.entry.value  # type: ignore[no-any-return] # read as what the function returns
         try:
             tags = self._rules.tags(all_args, kwargs)  # before the function may change an argument
-            value = function_checks.finished(self._function, self._function(*args, **kwargs))
-            self._client._run(self._rules.finish(key, self._rules.store(key, value, found, tags), found))
+            with self._rules.holding(key, found, thread_owner):
+                value = function_checks.finished(self._function, self._function(*args, **kwargs))
+                self._client._run(self._rules.finish(key, self._rules.store(key, value, found, tags), found))
         except BaseException as error:
             with shielded():
                 self._client._run(self._rules.finish(key, self._rules.release_lease(key, found), found))
@@ -76,8 +78,9 @@ class Cached(Generic[Arguments, Result]):
         tags = self._rules.tags(all_args, kwargs)
         found = self._client._run(self._rules.begin_refresh(key))
         try:
-            value = function_checks.finished(self._function, self._function(*given, **kwargs))
-            self._client._run(self._rules.finish_refresh(key, value, found, tags))
+            with self._rules.holding(key, found, thread_owner):
+                value = function_checks.finished(self._function, self._function(*given, **kwargs))
+                self._client._run(self._rules.finish_refresh(key, value, found, tags))
         except BaseException:
             with shielded():
                 self._client._run(self._rules.finish(key, self._rules.release_lease(key, found), found))
