@@ -202,6 +202,17 @@ test("getOrPut warns of a function that outlasts computeMs, but not of an invali
   assert.match(log.warnings.join(), /^slow is not cached.*Raise computeMs/);
 });
 
+test("getOrPut counts computeMs from its request, so a late response does not hide the warning", async (t) => {
+  const respond = ({ fill_ms }) => {
+    if (!fill_ms) return refusal(409, "fill_superseded");
+    advanceLeases(HANG_MS / 2);
+    return [200, { found: false, fill_token: "1" }];
+  };
+  const { cache, log } = await mocked(t, respond);
+  await cache.getOrPut("slow", { computeMs: HANG_MS }, () => advanceLeases(HANG_MS / 2) ?? 1);
+  assert.match(log.warnings.join(), /^slow is not cached/);
+});
+
 test("callers of getOrPut compute in parallel after two refused fills", { timeout: HANG_MS / 2 }, async (t) => {
   shorten(t, "cache/filling", "UNSTORED_MS", HANG_MS);
   const { sp } = client(t);

@@ -5,7 +5,7 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { test } from "node:test";
 
-import { client, durable } from "./helpers.mjs";
+import { client, durable, HANG_MS } from "./helpers.mjs";
 
 const asJson = (value) => JSON.parse(JSON.stringify(value));
 
@@ -32,6 +32,14 @@ testAdvice("binary data", /pass JSON\.parse\(JSON\.stringify\(value\)\)/, async 
 testAdvice("a Date in a result", /use JSON\.parse\(JSON\.stringify\(value\)\)/, (t, isChanged) =>
   logOfJob(t, () => (isChanged ? asJson(new Date()) : new Date())),
 );
+
+testAdvice("a nested getOrPut", /calls getOrPut with the same key, remove that call/, async (t, isChanged) => {
+  const { sp, log } = client(t);
+  const key = randomUUID();
+  if (isChanged) await sp.cache.getOrPut(key, { computeMs: HANG_MS }, () => 1);
+  else await sp.cache.getOrPut(key, { computeMs: 200 }, () => sp.cache.getOrPut(key, { computeMs: HANG_MS }, () => 1));
+  return log;
+});
 
 testAdvice("a topic's subscriptions", /call topic\.status\(\) first/, async (t, isChanged) => {
   const { sp, log } = client(t);
