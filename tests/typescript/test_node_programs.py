@@ -15,6 +15,7 @@ SUITES = [
     "mistaken-arguments.mjs",
     "generators.mjs",
     "intent-warnings.mjs",
+    "topic-workers.mjs",
 ]
 
 
