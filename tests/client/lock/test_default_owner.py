@@ -6,7 +6,7 @@ from contextlib import contextmanager
 
 import pytest
 from simpul import LockHeld, NoAnswer
-from simpul.lock.owner import Owner
+from simpul.lock.owner import Owner, _of_thread
 
 from tests.client.either_client import done, for_client
 
@@ -16,6 +16,7 @@ async def acquire(client, resource, **options):
 
 
 async def test_overlapping_holds_share_an_owner_and_the_next_hold_has_a_new_one(client, name):
+    _of_thread.set(None)  # other tests leave holds of this thread
     first, second = await acquire(client, name()), await acquire(client, name())
     await done(first.release())
     third = await acquire(client, name())
