@@ -18,6 +18,7 @@ from simpul.cli.main import cli
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.nodes.edited_releases import STEP_OF_TWO, active, release, scripts_of, upgrade
 from tests.harness.nodes.releases import COMMITS, Release
+from tests.harness.redis.replication_group import PATIENT, replication_group
 from tests.harness.support import (
     DEADLINE_S,
     NodeProcess,
@@ -270,3 +271,12 @@ def test_node_of_0_7_0_activates_and_the_list_names_the_line_that_works(
         shell.forward(node)
         assert f"{active(node)} is active" in shell.ok("scripts activate")
         assert f"{_IN_COMPOSE} scripts\n" in shell.run("scripts list").stderr
+
+
+@covers("redis failover", "redis wait")
+def test_primary_of_a_group_is_changed_through_a_learner(shell: Shell, tmp_path: Path) -> None:
+    with replication_group(tmp_path) as group, shared_cluster(tmp_path, group.url, 2, **PATIENT) as (_, learner):
+        shell.forward(learner)
+        shell.ok("redis wait")
+        _, replica, _ = group.wait_until_in_sync(learner)
+        assert shell.ok(f"redis failover {replica.address}") == f"{replica.address} is the primary"
