@@ -36,6 +36,7 @@ def test_kinds_that_take_names_end_in_a_colon_so_that_no_name_meets_another_kind
         partition.granted,
         partition.layout,
         partition.barrier,
+        partition.rounds,
         partition.due,
         partition.timetable,
         partition.schedules,

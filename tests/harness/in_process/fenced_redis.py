@@ -110,6 +110,7 @@ class FencedRedis:
     is_cluster = False
     has_one_address = False
     moving_address = None
+    group = None
 
     def __init__(self, port: int, count: int = 1) -> None:
         self.keys = Keys(f"fenced-{next(_numbers)}")
