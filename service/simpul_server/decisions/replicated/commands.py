@@ -161,6 +161,8 @@ class ChoosePrimary(msgspec.Struct, array_like=True, frozen=True, tag="choose_pr
     """False if it runs as a primary already, so that it may lack the option that makes it start unassigned."""
     highest_generation: int
     """The highest one in the data that this choice keeps or gives up."""
+    may_miss_writes: bool
+    """Whether a server that does not respond may turn out to have acknowledged writes that the chosen one lacks."""
 
 
 class ReleaseGroup(msgspec.Struct, array_like=True, frozen=True, tag="release_group"):

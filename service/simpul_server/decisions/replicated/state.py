@@ -97,7 +97,7 @@ class Tenant(msgspec.Struct, array_like=True, frozen=True):
 
 
 class Recovery(msgspec.Struct, array_like=True, frozen=True):
-    """A choice of the best copy, which had this `progress`. Data with more, up to `generation`, was missed."""
+    """A choice that may have missed writes. A server has them if its data is beyond `progress`, up to `generation`."""
 
     progress: tuple[int, int]
     generation: int

@@ -108,7 +108,7 @@ class Failover:
             self._silent_run_id, self._false_alarm_at_s = "", steady_s()
         factor = triggers.patience_factor(observed, state, false_alarm_age_s=steady_s() - self._false_alarm_at_s)
         contact = self.watch.contact(state.group.choice.address)
-        return triggers.why_lost(contact, state, factor * self._failover_s - early_by_s)
+        return triggers.why_lost(contact, observed.views, state, factor * self._failover_s - early_by_s)
 
     async def _replace_lost_primary(self, trigger: Trigger) -> None:
         """A fault of this node's network looks like a fault of the servers. So unless the primary is certainly gone and

@@ -19,14 +19,16 @@ def choose_primary(state: State, command: ChoosePrimary, place: Place) -> Outcom
     chosen = dict(before.chosen_run_ids)
     chosen[choice.run_id] = chosen.pop(choice.run_id, command.was_replica)
 
-    recoveries = before.recoveries
+    # An earlier choice that has not led to a generation has no effect any more.
+    recoveries = [recovery for recovery in before.recoveries if recovery.generation < state.generation]
+    keeps_primary = any(primary.run_id == choice.run_id for primary in state.primaries)
     if choice.accepts_loss:
-        recoveries = ()
-    elif not choice.is_complete:
-        recoveries = (*recoveries, Recovery(choice.progress, highest_generation))
+        recoveries.clear()
+    elif command.may_miss_writes and not keeps_primary:
+        recoveries.append(Recovery(choice.progress, highest_generation))
 
     state.group = GroupState(
-        choice, dict(list(chosen.items())[-CHOSEN_KEPT:]), recoveries[-RECOVERIES_KEPT:], highest_generation
+        choice, dict(list(chosen.items())[-CHOSEN_KEPT:]), tuple(recoveries[-RECOVERIES_KEPT:]), highest_generation
     )
     state.in_sync_index = place.index
     return Outcome("ok", {"address": choice.address})

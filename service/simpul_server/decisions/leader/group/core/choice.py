@@ -7,6 +7,7 @@ from simpul_server.decisions.leader.group.core.eligibility import (
     eligible_run_ids,
     has_own_data,
     is_eligible,
+    is_log_outdated,
     is_newer_than_log,
     is_owned_by_another,
     is_self_appointed,
@@ -70,14 +71,16 @@ def command_for(view: ServerView, observed: Observation, state: State, *, accept
     """The decision that makes this server the primary. It has no effect if the log changes before it is applied."""
     is_complete = view in eligible_servers(observed, state)
     choice = Choice(view.address, view.run_id, view.replication_id, view.progress, is_complete, accepts_loss)
-    known = [other for other in observed.views if other.cluster_id == state.cluster_id] if accepts_loss else []
-    highest_generation = max(other.progress.generation for other in (view, *known))
+    judged = (other for other in (observed.views if accepts_loss else [view]) if has_own_data(other, state))
+    highest_generation = max((other.progress.generation for other in judged), default=0)
+    is_any_absent = bool(_absent(observed, observed.addresses))
     return ChoosePrimary(
         state.generation,
         state.in_sync_index,
         choice,
         was_replica=not view.is_primary,
-        highest_generation=highest_generation if view.cluster_id == state.cluster_id or known else 0,
+        highest_generation=highest_generation,
+        may_miss_writes=not is_complete or (is_any_absent and not observed.has_used_primary),
     )
 
 
@@ -85,15 +88,24 @@ def command_for(view: ServerView, observed: Observation, state: State, *, accept
 
 
 def eligible_servers(observed: Observation, state: State) -> list[ServerView]:
-    """The in-sync set of a log from a backup proves nothing: its members may have left the set since. A later
-    generation in the data shows that. Within one generation, only a server that is ahead of them does."""
-    if any(is_newer_than_log(view, state) for view in observed.views):
+    if is_log_outdated(observed.views, state):
         return []
     eligible = [view for view in observed.views if is_eligible(view, state)]
-    if observed.has_used_primary:
-        return eligible
-    own = [view for view in observed.views if has_own_data(view, state)]
-    return [view for view in eligible if all(view.progress >= other.progress for other in own)]
+    return eligible if observed.has_used_primary else _confirmed_by_data(eligible, observed, state)
+
+
+def _confirmed_by_data(eligible: list[ServerView], observed: Observation, state: State) -> list[ServerView]:
+    """The log may be from a backup, and name a replica that has left the set since. So that replica must also have the
+    best copy, among so many servers that one of them has confirmed the last acknowledged write."""
+    current = _with_current_data(observed, state)
+    if len(observed.addresses) - len(current) > minimum_of(state):
+        return []
+    return [view for view in eligible if all(view.progress >= other.progress for other in current)]
+
+
+def _with_current_data(observed: Observation, state: State) -> list[ServerView]:
+    own = (view for view in observed.views if has_own_data(view, state))
+    return [view for view in own if view.progress.generation >= state.generation]
 
 
 def best_eligible(observed: Observation, state: State) -> ServerView | None:
@@ -114,20 +126,22 @@ def best_of(eligible: Iterable[ServerView]) -> ServerView | None:
 
 
 def _best_copy(observed: Observation, state: State) -> ServerView:
-    """All that were eligible have restarted or are silent. A silent one may have writes that no other server has."""
+    """All that were eligible have restarted or are silent. A silent one may have writes that no other server has.
+    So may a replica that was joining the set, because writes waited for it."""
     own = [view for view in observed.views if has_own_data(view, state)]
-    current = {view.address for view in own if view.progress.generation >= state.generation}
+    if not own:
+        require_no_other_owner(observed.views, state)  # as after a restore of that cluster's backup
+    current = {view.address for view in _with_current_data(observed, state)}
     former = _formerly_eligible(observed, state)
-    needed = former if former & current else observed.addresses
+    joining = {replica.address for in_sync in state.in_sync for replica in in_sync.replicas} & set(observed.addresses)
+    needed = former | joining if former & current else observed.addresses
     if absent := _absent(observed, needed):
         raise NoChoice(
             f"no server that responds is known to have all acknowledged writes. Bring back {_listed(absent)}. "
             f"{_OVERRIDE}"
         )
     _require_kept_data(observed, state, former, current)
-    if any(is_newer_than_log(view, state) for view in own) and any(
-        view.progress.generation == state.generation for view in own
-    ):
+    if is_log_outdated(own, state) and any(view.progress.generation == state.generation for view in own):
         raise NoChoice(
             f"the Raft log is older than some data, so the copies may have diverged: {describe_progress(own)}. "
             f"Restore the latest folders of the nodes. {_OVERRIDE}"
@@ -154,7 +168,7 @@ def _formerly_eligible(observed: Observation, state: State) -> set[str]:
     """
     if state.group is None or state.is_promoting:
         return set()
-    if any(is_newer_than_log(view, state) or is_eligible(view, state) for view in observed.views):
+    if is_log_outdated(observed.views, state) or any(is_eligible(view, state) for view in observed.views):
         return set()
     replicas = (replica for in_sync in state.in_sync for replica in in_sync.replicas if replica.is_complete)
     addresses = {state.group.choice.address, *(replica.address for replica in replicas)}
@@ -164,8 +178,8 @@ def _formerly_eligible(observed: Observation, state: State) -> set[str]:
 def _require_kept_data(observed: Observation, state: State, former: set[str], current: set[str]) -> None:
     """Raises NoChoice unless a server that was eligible is sure to have come back with its volume.
 
-    `current` are the addresses with data of the log's generation. There are none if the power failed just after that
-    generation began, and then all servers that may have been eligible must have data.
+    `current` are the addresses with data of the log's generation. Any other server may have a wrong volume, and the
+    right one may come back. If `former` is not known, it is enough that too few servers are outdated to be all of them.
     """
     assert state.group is not None  # noqa: S101 - otherwise it is the first start
     choice, candidates = state.group.choice, former or set(observed.addresses)
@@ -173,7 +187,7 @@ def _require_kept_data(observed: Observation, state: State, former: set[str], cu
     is_one_current = len(candidates - current) < (len(former) or len(eligible_run_ids(state)))
     least_generation = choice.progress[0] if state.is_promoting else state.generation
     has_chosen_kept_data = choice.address in own and own[choice.address].progress.generation >= least_generation
-    if not (is_one_current or has_chosen_kept_data or candidates <= own.keys()):
+    if not (is_one_current or has_chosen_kept_data):
         raise NoChoice(
             f"{_listed(candidates - current)} came back without the acknowledged writes. Restore their volumes. "
             f"{_OVERRIDE}"
@@ -190,7 +204,7 @@ def _first_primary(observed: Observation, state: State) -> ServerView:
         raise NoChoice(f"the first primary is chosen when all servers respond. Start {_listed(absent)}. {_OVERRIDE}")
     filled = [view for view in observed.views if view.has_keys]
     candidates = sorted(filled or observed.views, key=lambda view: (view.is_backup, _first_rank(view), view.address))
-    view = next((view for view in candidates if all(_is_copy_of(other, view) for other in filled)), None)
+    view = next((view for view in candidates if all(_is_copy_of(other, view, state) for other in filled)), None)
     if view is None:
         raise NoChoice(
             f"several servers have data of their own: {describe_progress(filled)}. Empty all but one. {_OVERRIDE}"
@@ -200,9 +214,10 @@ def _first_primary(observed: Observation, state: State) -> ServerView:
             f"{view.address} replicates {view.follows}. Add that server to REDIS_URL, or restart {view.address} with "
             f"{START_OPTION}"
         )
-    if state.generation and not (has_own_data(view, state) and view.progress.generation >= state.generation):
+    generation = state.highest_generation
+    if generation and not (has_own_data(view, state) and view.progress.generation >= generation):
         raise NoChoice(
-            f"no server has the data of generation {state.generation}: {describe_progress(observed.views)}. Correct "
+            f"no server has the data of generation {generation}: {describe_progress(observed.views)}. Correct "
             f"REDIS_URL, or restore the volume. {_OVERRIDE}"
         )
     return view
@@ -221,10 +236,16 @@ def _first_rank(view: ServerView) -> int:
     return 1 if view.is_unassigned else 3
 
 
-def _is_copy_of(view: ServerView, source: ServerView) -> bool:
-    """Whether `source` has all that `view` has."""
-    is_its_replica = source.is_primary and not view.is_primary and view.replication_id in source.replication_ids
-    return view.run_id == source.run_id or (is_its_replica and view.offset <= source.offset)
+def _is_copy_of(view: ServerView, source: ServerView, state: State) -> bool:
+    """Whether `source` has all that counts of what `view` has."""
+    if view.run_id == source.run_id:
+        return True
+    if not source.is_primary:
+        return False
+    is_accepted = any(primary.run_id == source.run_id for primary in state.primaries) and is_eligible(source, state)
+    if is_accepted and view.cluster_id == state.cluster_id and not is_newer_than_log(view, state):
+        return True
+    return not view.is_primary and view.replication_id in source.replication_ids and view.offset <= source.offset
 
 
 # Texts

@@ -1,5 +1,7 @@
 """Which servers are *eligible*: known to have every acknowledged write, so that promoting one loses nothing."""
 
+from collections.abc import Iterable
+
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import ServerView
 
@@ -33,6 +35,11 @@ def is_owned_by_another(view: ServerView, state: State) -> bool:
 def is_newer_than_log(view: ServerView, state: State) -> bool:
     """Whether its data is of a generation that the log does not know, as when the nodes' folders are from a backup."""
     return view.cluster_id == state.cluster_id and view.progress.generation > state.highest_generation
+
+
+def is_log_outdated(views: Iterable[ServerView], state: State) -> bool:
+    """Whether the data shows that the log has missed a failover. Its choice and its in-sync set then prove nothing."""
+    return any(is_newer_than_log(view, state) for view in views)
 
 
 def is_self_appointed(view: ServerView, state: State) -> bool:

@@ -15,6 +15,7 @@ from typing import NamedTuple
 from simpul_server.decisions.leader.group.core.eligibility import (
     has_own_data,
     is_eligible,
+    is_log_outdated,
     is_newer_than_log,
     is_owned_by_another,
     is_self_appointed,
@@ -22,7 +23,7 @@ from simpul_server.decisions.leader.group.core.eligibility import (
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import START_OPTION, UNASSIGNED, ServerView
 
-_KEEP_OR_EMPTY = "Copy its files, and then restart it with an empty folder"
+_KEEP_OR_EMPTY = "copy its files, and then restart it with an empty folder"
 
 
 class RoleChange(NamedTuple):
@@ -34,7 +35,9 @@ class RoleChange(NamedTuple):
 def next_changes(views: Collection[ServerView], state: State) -> list[RoleChange]:
     """The changes of the first unfinished step. `views` are of the servers that respond, and are not loading."""
     chosen = chosen_view(views, state)
-    if chosen is None or has_changed_since_choice(chosen, state) or is_owned_by_another(chosen, state):
+    if chosen is None or has_changed_since_choice(chosen, state):
+        return []
+    if is_owned_by_another(chosen, state) or is_log_outdated(views, state):
         return []
     others = [view for view in views if view.run_id != chosen.run_id]
     if chosen.is_primary:
@@ -83,9 +86,12 @@ def why_kept(view: ServerView, primary: ServerView, state: State) -> str:
     if not view.has_keys or view.replication_id == primary.replication_id:
         return ""
     if is_newer_than_log(view, state):
-        return f"its data ({view.progress}) is newer than the Raft log. {_KEEP_OR_EMPTY}"
+        return (
+            f"its data ({view.progress}) is newer than the Raft log, so no role is changed. To keep that data, run "
+            f"`simpul redis failover {view.address} --accept-loss`. To give it up: {_KEEP_OR_EMPTY}"
+        )
     if view.cluster_id == state.cluster_id and _has_missed_writes(view, state):
-        return f"it has writes ({view.progress}) that the other servers lost in a restart. {_KEEP_OR_EMPTY}"
+        return f"it has writes ({view.progress}) that the other servers lost in a restart. To use it: {_KEEP_OR_EMPTY}"
     if has_own_data(view, state) or view.replication_id in primary.replication_ids:
         return ""
     return "it has data that is not this cluster's. Correct REDIS_URL, or restart it with an empty folder"

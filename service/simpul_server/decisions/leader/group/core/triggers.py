@@ -9,7 +9,7 @@ from enum import Enum
 from typing import NamedTuple
 
 from simpul_server.decisions.leader.group.core.choice import Observation, best_eligible, best_of, eligible_servers
-from simpul_server.decisions.leader.group.core.eligibility import minimum_of
+from simpul_server.decisions.leader.group.core.eligibility import is_log_outdated, minimum_of
 from simpul_server.decisions.leader.group.core.roles import chosen_view, has_changed_since_choice
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import ServerView
@@ -31,6 +31,7 @@ class Trigger(Enum):
     RESTARTED = "has restarted"
     REFUSES = "refuses connections"
     CHANGED = "no longer has the data for which it was chosen"
+    REPLACED = "was replaced after the last decision in the Raft log"
     SILENT = "does not respond"
     DISK_FAILED = "cannot write to its disk"
     ALONE = "has lost its replicas"
@@ -45,11 +46,13 @@ class Contact(NamedTuple):
     refuses_connections: bool = False
 
 
-def why_lost(contact: Contact, state: State, patience_s: float) -> Trigger | None:
+def why_lost(contact: Contact, views: Collection[ServerView], state: State, patience_s: float) -> Trigger | None:
     assert state.group is not None  # noqa: S101 - a server was chosen
     if contact.view is not None:
         if contact.view.run_id != state.group.choice.run_id:
             return Trigger.RESTARTED
+        if not contact.view.is_primary and is_log_outdated(views, state):
+            return Trigger.REPLACED
         return Trigger.CHANGED if has_changed_since_choice(contact.view, state) else None
     if contact.refuses_connections:
         return Trigger.REFUSES
