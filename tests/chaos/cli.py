@@ -1,6 +1,7 @@
 """`python -m tests.chaos`: run nemeses by turns with a progress bar, and give one table row for each."""
 
 import argparse
+import shutil
 import sys
 import tempfile
 import traceback
@@ -17,6 +18,7 @@ from tests.chaos.checkers import violations
 from tests.chaos.checkers.cache import STALE_BOUND_MS, reads
 from tests.chaos.history import load, save
 from tests.chaos.nemeses import NEMESES
+from tests.chaos.nemeses.registry import GROUP_FAMILY
 from tests.chaos.trial import Trial, run_trial
 from tests.harness.text_histogram import bars
 
@@ -33,10 +35,11 @@ WIDTH = 200
 def parse(arguments: Sequence[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.chaos", description=__doc__)
     parser.add_argument("--nemesis", help=f"some of these, comma-separated: {', '.join(NEMESES)}")
+    parser.add_argument("--group", action="store_true", help="only the nemeses of a replication group")
     parser.add_argument("--seeds", type=int, default=len(NEMESES), help="how many runs; nemeses take turns")
     parser.add_argument("--first", type=int, default=0, help="the first seed")
     parser.add_argument("--seed", type=int, help="run every chosen nemesis with this seed only")
-    parser.add_argument("--history", type=Path, help="folder for the histories of failing runs, as JSON lines")
+    parser.add_argument("--history", type=Path, help="folder for the histories and logs of failing runs")
     parser.add_argument("--keep-all", action="store_true", help="store the histories of all runs")
     parser.add_argument("--jobs", type=int, default=1, help="clusters at a time")
     parser.add_argument("--check", type=Path, help="judge a stored history again, and run nothing")
@@ -45,6 +48,8 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
     unknown = [name for name in options.names if name not in NEMESES]
     if unknown:
         parser.error(f"no such nemesis: {', '.join(unknown)}; there are {', '.join(NEMESES)}")
+    if options.group:
+        options.names = [name for name in options.names if NEMESES[name].family == GROUP_FAMILY]
     return options
 
 
@@ -97,7 +102,7 @@ def sweep(
     )
     with Progress(*columns, console=console) as progress, ThreadPoolExecutor(options.jobs) as pool:
         bar = progress.add_task("runs", total=len(planned), bad=0)
-        running = {pool.submit(in_its_own_folder, name, seed): (name, seed) for name, seed in planned}
+        running = {pool.submit(in_its_own_folder, name, seed, options.history): (name, seed) for name, seed in planned}
         for future in as_completed(running):
             name, seed = running[future]
             try:
@@ -113,9 +118,22 @@ def sweep(
     return trials, failures
 
 
-def in_its_own_folder(name: str, seed: int) -> Trial:
+def in_its_own_folder(name: str, seed: int, history: Path | None) -> Trial:
+    """The logs of a run that fails or breaks down are copied into `history`."""
     with tempfile.TemporaryDirectory(prefix="simpul-chaos-") as folder:
-        return run_trial(name, seed, Path(folder))
+        trial = None
+        try:
+            trial = run_trial(name, seed, Path(folder))
+        finally:
+            if history is not None and (trial is None or trial.violations):
+                _copy_logs(Path(folder), history / f"{name}-{seed}")
+        return trial
+
+
+def _copy_logs(source: Path, target: Path) -> None:
+    target.mkdir(parents=True, exist_ok=True)
+    for log in source.rglob("*.log"):
+        shutil.copy(log, target / "-".join(log.relative_to(source).parts))
 
 
 def judge(console: Console, options: argparse.Namespace, trial: Trial) -> list[str]:

@@ -2,7 +2,8 @@
 
 Each event gets real processes of its own: three nodes with default settings, and Redis and Sentinel as `simpul init`
 sets them up. The Python client holds five locks, publishes all the time, and asks for free locks.
-The exit status is 1 if a row misses its aim.
+Five events also run on a replication group, with TLS and the Redis user of the manual. Its writes must not pause for
+longer than those behind Sentinel. The exit status is 1 if a row misses its aim.
 """
 
 import argparse
@@ -15,6 +16,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
+from math import inf
 from pathlib import Path
 from typing import NamedTuple
 
@@ -22,11 +24,13 @@ from simpul import Simpul, SimpulError
 
 from simpul_server.cli.host.redis_setup import RESTART_AFTER_S
 from simpul_server.decisions.recovery.leases import RELEASES_REMEMBERED_MAX
+from tests.chaos.group_servers import Variant, faulty_group
 from tests.chaos.second_faults import trial
 from tests.chaos.second_faults.workload import HOLDERS, is_lost
+from tests.chaos.world import is_working
 from tests.harness.clients.traffic import consume_all
 from tests.harness.network.proxy import Proxy, ProxyThread
-from tests.harness.nodes.raft_cluster import complete_replicas, leader_of
+from tests.harness.nodes.raft_cluster import complete_replicas, kill, leader_of
 from tests.harness.redis.redis_servers import SERVICE, Watched, ask, watched
 from tests.harness.redis.shipped_redis import AS_SHIPPED, Overrides
 from tests.harness.support import OWN_FLAVOUR, NodeProcess, RedisServer, cluster, founders, running, wait_until
@@ -37,10 +41,11 @@ FAILOVER_S_MAX = 90
 
 
 class Stage(NamedTuple):
-    """What an event can reach. `watched` is None for a single server."""
+    """What an event can reach. `watched` is None for a single server and for a group."""
 
     nodes: list[NodeProcess]
     primary: RedisServer
+    replicas: Sequence[RedisServer]
     watched: Watched | None
     client: Simpul
     replication: Proxy | None = None
@@ -54,6 +59,8 @@ class Event(NamedTuple):
     has_replicas: bool = False
     lease_s: int = LEASE_S
     loses_data: bool = False
+    is_group: bool = False
+    """Whether the replicas form a replication group. Otherwise sentinels watch them."""
 
 
 class Cost(NamedTuple):
@@ -88,7 +95,7 @@ def _restart_empty(stage: Stage) -> None:
 
 
 def _promotion(stage: Stage) -> None:
-    replicas = stage.watched.replicas
+    replicas = stage.replicas
     wait_until(
         lambda: any(replica.info().get("role") == "master" for replica in replicas), "a promotion", FAILOVER_S_MAX
     )
@@ -96,6 +103,30 @@ def _promotion(stage: Stage) -> None:
 
 def _kill_the_primary(stage: Stage) -> None:
     stage.primary.kill()
+    _promotion(stage)
+
+
+def _freeze_the_primary(stage: Stage) -> None:
+    stage.primary.pause()
+    _promotion(stage)
+
+
+def _kill_the_primary_and_the_leader(stage: Stage) -> None:
+    kill(leader_of(stage.nodes))
+    _kill_the_primary(stage)
+
+
+def _lag_preferred_replica_then_fail_over(stage: Stage) -> None:
+    """The replica that each rule prefers cannot log in at its primary until that has acknowledged writes without it."""
+    preferred, node = min(stage.replicas, key=lambda replica: replica.address), stage.nodes[0]
+    password = ask(preferred, "CONFIG", "GET", "masterauth")[1]
+    ask(preferred, "CONFIG", "SET", "replica-priority", 1)
+    ask(preferred, "CONFIG", "SET", "masterauth", "wrong")
+    ask(preferred, "CLIENT", "KILL", "TYPE", "master")
+    wait_until(lambda: complete_replicas(node) == 1, "the replica to leave the in-sync set")
+    time.sleep(1)  # the length of the fault
+    stage.primary.kill()
+    ask(preferred, "CONFIG", "SET", "masterauth", password)
     _promotion(stage)
 
 
@@ -112,7 +143,10 @@ def _crash_and_restart(stage: Stage) -> None:
 
 
 def _planned_failover(stage: Stage) -> None:
-    ask(stage.watched.sentinels[0], "SENTINEL", "FAILOVER", SERVICE)
+    if stage.watched:
+        ask(stage.watched.sentinels[0], "SENTINEL", "FAILOVER", SERVICE)
+    else:
+        stage.nodes[0].ok("/cluster/fail-over")
     _promotion(stage)
 
 
@@ -141,8 +175,28 @@ EVENTS = {
     "host": Event("a host is lost: the leader, the primary and a sentinel", _lose_a_host, has_replicas=True),
     "host-long": Event("the same with leases of 2 h", _lose_a_host, has_replicas=True, lease_s=7_200),
     "lag": Event("the replicas get nothing for 1 s, then the primary dies", _lag_then_fail_over, has_replicas=True),
+    "freeze": Event("the primary freezes", _freeze_the_primary, has_replicas=True),
+    "leader": Event("the primary dies together with the leader", _kill_the_primary_and_the_leader, has_replicas=True),
+    "preferred": Event(
+        "the preferred replica lags, then the primary dies",
+        _lag_preferred_replica_then_fail_over,
+        has_replicas=True,
+        loses_data=True,
+    ),
     "flush": Event("`FLUSHALL`", _flush, loses_data=True),
     "empty": Event("Redis restarts empty", _restart_empty, loses_data=True),
+}
+ON_GROUP = {
+    "failover": "the primary dies",
+    "freeze": EVENTS["freeze"].name,
+    "leader": EVENTS["leader"].name,
+    "preferred": EVENTS["preferred"].name,
+    "planned": "`simpul redis failover`",
+}
+"""The events that also run on a replication group, as `group-…`, with the names of their rows."""
+EVENTS |= {
+    f"group-{event}": EVENTS[event]._replace(name=f"group: {name}", loses_data=False, is_group=True)
+    for event, name in ON_GROUP.items()
 }
 SECOND_FAULTS = {
     "stalled": "`SENTINEL FAILOVER`, and the promoted replica stalls for 3 s",
@@ -164,11 +218,16 @@ SECOND_FAULTS = {
 @contextmanager
 def _stage(event: Event, folder: Path, overrides: Overrides) -> Iterator[Stage]:
     with ExitStack() as stack:
-        behind = replication = None
-        if event.has_replicas:
+        behind = group = replication = None
+        replicas: Sequence[RedisServer] = ()
+        if event.is_group:
+            variant = Variant(OWN_FLAVOUR, has_tls=True, announces_host=True, has_user=True)
+            group = stack.enter_context(faulty_group(folder / "redis", variant))
+            url = group.url
+        elif event.has_replicas:
             behind = stack.enter_context(watched(folder / "redis", OWN_FLAVOUR, 2, overrides=overrides))
             behind.primary.before_fault()
-            primary, url = behind.primary, behind.url
+            primary, replicas, url = behind.primary, behind.replicas, behind.url
         else:
             primary = RedisServer(folder / "redis", OWN_FLAVOUR, "--appendonly", "yes").start()
             stack.callback(primary.kill)
@@ -182,11 +241,13 @@ def _stage(event: Event, folder: Path, overrides: Overrides) -> Iterator[Stage]:
             wait_until(lambda: replication.connections == 2, "the replicas to follow through the proxy")
         # Tests get the long timeouts of `cluster`, and figures the defaults.
         nodes = stack.enter_context(cluster(folder, url) if overrides else running(founders(folder, url)))
-        if behind:
+        if group:
+            primary, *replicas = group.wait_until_in_sync(nodes[0])
+        if replicas:
             wait_until(lambda: all(complete_replicas(node) == 2 for node in nodes), "the replicas to be in sync")
         client = Simpul([node.url for node in nodes])
         stack.callback(client.close)
-        yield Stage(nodes, primary, behind, client, replication)
+        yield Stage(nodes, primary, replicas, behind, client, replication)
 
 
 class _Program:
@@ -238,7 +299,7 @@ def measure(event: Event, folder: Path, overrides: Overrides = AS_SHIPPED, relea
             wait_until(lambda: len(program.acknowledged) > 50 and program.granted_at, "some traffic")
             event.happen(stage)
             back_at = time.monotonic()
-            live = [node for node in stage.nodes if _state_of(node.process.pid) != "T"]
+            live = [node for node in stage.nodes if is_working(node)]
             # A grant that was in flight at the event does not count.
             wait_until(lambda: sum(at > back_at for at in program.granted_at) > 1, "grants", FAILOVER_S_MAX)
             granted_at = [at for at in program.granted_at if at > back_at][1]
@@ -261,10 +322,6 @@ def _generation(node: NodeProcess) -> int:
     return node.get("/raft/state").json["generation"]
 
 
-def _state_of(pid: int) -> str:
-    return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0]
-
-
 def _print_row(name: str, cost: Cost | trial.Result) -> None:
     lost = f"{cost.locks_lost} of {HOLDERS} | {cost.publishes_lost} of {cost.acknowledged}"
     status = "reports it" if cost.is_loss_reported else "no loss"
@@ -272,8 +329,8 @@ def _print_row(name: str, cost: Cost | trial.Result) -> None:
     print(f"| {name} | {cost.granted_after_s:.2f} s | {lost} | {status} |{pause}", flush=True)
 
 
-def _misses_aim(name: str, folder: Path) -> bool:
-    """Measures and prints one row."""
+def _misses_aim(name: str, folder: Path, pauses_s: dict[str, float]) -> bool:
+    """Measures and prints one row, and adds its pause of writes to `pauses_s`."""
     if name in SECOND_FAULTS:
         result = trial.run(name, folder, OWN_FLAVOUR)
         _print_row(SECOND_FAULTS[name], result)
@@ -283,6 +340,7 @@ def _misses_aim(name: str, folder: Path) -> bool:
     event = EVENTS[name]
     cost = measure(event, folder, releases=RELEASES_REMEMBERED_MAX)
     _print_row(event.name, cost)
+    pauses_s[name] = cost.write_pause_s
     return bool(cost.granted_after_s > AIM_S or cost.locks_lost or (cost.publishes_lost and not event.loses_data))
 
 
@@ -290,7 +348,11 @@ def main(arguments: Sequence[str]) -> int:
     names = [*EVENTS, *SECOND_FAULTS]
     parser = argparse.ArgumentParser(prog="python -m tests.chaos.failovers", description=__doc__)
     parser.add_argument("events", nargs="*", help=f"some of {', '.join(names)}; all by default")
-    requested = parser.parse_args(arguments).events
+    parser.add_argument("--group", action="store_true", help="the events of a group, each beside that of Sentinel")
+    options = parser.parse_args(arguments)
+    requested = options.events
+    if options.group:
+        requested += [name for event in ON_GROUP for name in (event, f"group-{event}")]
     chosen = requested or names
     if unknown := [name for name in chosen if name not in names]:
         parser.error(f"there is no event {unknown[0]}")
@@ -303,9 +365,14 @@ def main(arguments: Sequence[str]) -> int:
     print(f"| event | free locks are granted after | {losses} | status | writes pause for |")
     print("|---|--:|--:|--:|---|--:|")
     missed = 0
+    pauses_s: dict[str, float] = {}
     for name in chosen:
         with tempfile.TemporaryDirectory(prefix="simpul-failover-") as folder:
-            missed += _misses_aim(name, Path(folder))
+            missed += _misses_aim(name, Path(folder), pauses_s)
+    for event in ON_GROUP:
+        if pauses_s.get(f"group-{event}", 0) > pauses_s.get(event, inf):
+            print(f"group-{event}: writes pause for longer than behind Sentinel", file=sys.stderr)
+            missed += 1
     return 1 if missed else 0
 
 

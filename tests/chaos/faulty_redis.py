@@ -26,7 +26,25 @@ def why_no_other_clock() -> str:
     return ""
 
 
-class FaultyRedis(RedisServer):
+class FillableDisk(RedisServer):
+    def command(self, *options: str) -> list[str]:
+        # A write beyond the limit is to fail as on a full disk, not to end the process.
+        return ["env", "--ignore-signal=XFSZ", *super().command(*options)]
+
+    def fill_disk(self) -> None:
+        """Nothing more can be added to its append-only file."""
+        assert self.process
+        (log,) = (*self.folder.glob("appendonlydir/*.incr.aof"), *self.folder.glob("appendonly.aof"))
+        _, most = resource.prlimit(self.process.pid, resource.RLIMIT_FSIZE)
+        resource.prlimit(self.process.pid, resource.RLIMIT_FSIZE, (log.stat().st_size, most))
+
+    def free_disk(self) -> None:
+        assert self.process
+        _, most = resource.prlimit(self.process.pid, resource.RLIMIT_FSIZE)
+        resource.prlimit(self.process.pid, resource.RLIMIT_FSIZE, (most, most))
+
+
+class FaultyRedis(FillableDisk):
     """`clock` is the rate at which its time runs, such as `x1.02`, or `SETTABLE`; empty for that of the machine."""
 
     def __init__(self, folder: Path, *options: str, clock: str = "") -> None:
@@ -34,8 +52,8 @@ class FaultyRedis(RedisServer):
         self._clock = clock
 
     def command(self, *options: str) -> list[str]:
-        # A write beyond the limit is to fail as on a full disk, not to end the process.
-        return ["env", "--ignore-signal=XFSZ", *self._fake_clock(), *super().command(*options)]
+        env, ignore_signal, *server = super().command(*options)
+        return [env, ignore_signal, *self._fake_clock(), *server]
 
     def _fake_clock(self) -> list[str]:
         if not self._clock:
@@ -57,15 +75,3 @@ class FaultyRedis(RedisServer):
         new = self._clock_file.with_suffix(".new")
         new.write_text(f"{offset_s:+.3f}\n")
         new.replace(self._clock_file)
-
-    def fill_disk(self) -> None:
-        """Nothing more can be added to its append-only file."""
-        assert self.process
-        (log,) = (self.folder / "appendonlydir").glob("*.incr.aof")
-        _, most = resource.prlimit(self.process.pid, resource.RLIMIT_FSIZE)
-        resource.prlimit(self.process.pid, resource.RLIMIT_FSIZE, (log.stat().st_size, most))
-
-    def free_disk(self) -> None:
-        assert self.process
-        _, most = resource.prlimit(self.process.pid, resource.RLIMIT_FSIZE)
-        resource.prlimit(self.process.pid, resource.RLIMIT_FSIZE, (most, most))

@@ -13,3 +13,12 @@ from tests.chaos.checked_runs import passes
 @pytest.mark.parametrize("name", ["lagging_failover", "restart_with_aof", "cache_is_full"])
 def test_guarantees_hold_under_injected_faults(name: str, tmp_path: Path) -> None:
     passes(name, tmp_path)
+
+
+@pytest.mark.first_cases(1)
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name", ["group_kill_primary_and_leader", "group_restart_all_servers", "group_no_old_replica_can_load_copy"]
+)
+def test_replication_group_loses_nothing_under_injected_faults(name: str, tmp_path: Path) -> None:
+    passes(name, tmp_path)

@@ -10,8 +10,10 @@ from pathlib import Path
 
 from tests.chaos.checkers import violations
 from tests.chaos.checkers.cache import reads
+from tests.chaos.checkers.generations import RAISES_MAX
 from tests.chaos.history import Event, Violation, select
 from tests.chaos.nemeses import NEMESES, Nemesis
+from tests.chaos.nemeses.group_steps import in_sync, wait_for_writes
 from tests.chaos.recorder import Recorder
 from tests.chaos.run_context import RunContext
 from tests.chaos.workload import run_workload
@@ -59,7 +61,7 @@ class Trial:
 def run_trial(name: str, seed: int, folder: Path) -> Trial:
     """Run one nemesis with one seed in an empty folder."""
     nemesis = NEMESES[name]
-    with world(folder, nemesis.setup) as made:
+    with world(folder, nemesis.setup, seed) as made:
         return asyncio.run(_record(nemesis, seed, made))
 
 
@@ -91,6 +93,9 @@ async def _strike(nemesis: Nemesis, made: World, recorder: Recorder, rng: random
     if nemesis.keeps_earlier_writes:
         await asyncio.to_thread(made.wait_for_replicas)
     await asyncio.to_thread(nemesis.fault, made, rng)
+    if made.group:
+        await asyncio.to_thread(wait_for_writes, made)
+        await asyncio.to_thread(in_sync, made)
     is_excused = nemesis.loses and (nemesis.family != "another primary" or await asyncio.to_thread(made.reports_a_loss))
     recorder.fault(
         nemesis.name,
@@ -98,6 +103,8 @@ async def _strike(nemesis: Nemesis, made: World, recorder: Recorder, rng: random
         loses=is_excused,
         keeps_earlier_writes=nemesis.keeps_earlier_writes,
         clock_steps=nemesis.clock_steps,
+        generations=nemesis.failovers * RAISES_MAX,
+        has_survivor=nemesis.has_survivor,
     )
     await _let_work(recorder, TAIL_S, TAIL_EVENTS)
     ended_ms = recorder.now_ms()

@@ -5,7 +5,8 @@
 
 Each node advertises its proxy to its peers (SIMPUL_PEER_ADVERTISE), so that each link between two nodes can be
 cut in every run, without network namespaces and root: the proxy finds out which process called. Sentinels and the
-servers of a Redis Cluster redirect the nodes to their own addresses, so they have no proxy.
+servers of a Redis Cluster redirect the nodes to their own addresses, so they have no proxy. Nor has a replication
+group, because its leader must see a dead server refuse connections.
 """
 
 import os
@@ -17,6 +18,7 @@ from pathlib import Path
 from typing import Literal
 
 from tests.chaos.faulty_redis import FAKETIME, FaultyRedis, why_no_other_clock
+from tests.chaos.group_servers import FaultyGroup, faulty_group, variant_for
 from tests.chaos.recorder import Address, Recorder
 from tests.chaos.replication import wait_until_replicated
 from tests.harness.network.proxy import Proxy, ProxyThread, process_of
@@ -27,6 +29,7 @@ from tests.harness.support import (
     NodeProcess,
     RedisServer,
     free_port,
+    server_binaries,
     wait_until,
     wait_until_serving,
 )
@@ -46,7 +49,9 @@ DELEGATION_MS = 1000
 class Setup:
     """What a nemesis needs of the world."""
 
-    servers: Literal["one", "sentinel", "cluster"] = "one"
+    servers: Literal["one", "sentinel", "cluster", "group"] = "one"
+    flavours: tuple[str, ...] = ()
+    """The servers that a group needs, if the seed may not choose. It starts with the first."""
     replica: bool = False
     aof: bool = True
     """Whether Redis keeps an append-only file; else it keeps nothing."""
@@ -59,6 +64,8 @@ class Setup:
     @property
     def why_not(self) -> str:
         """Why it cannot be had on this machine; empty if it can."""
+        if missing := [flavour for flavour in self.flavours if flavour not in server_binaries()]:
+            return f"{missing[0]} is not installed (`make servers`)"
         return why_no_other_clock() if self.node_clocks or self.redis_clock else ""
 
 
@@ -74,6 +81,7 @@ class World:
     replication: Proxy | None = None
     replica: RedisServer | None = None
     sharded: RedisCluster | None = None
+    group: FaultyGroup | None = None
     recorder: Recorder = field(default_factory=Recorder)
     """Of what the clients ask, for a fault that waits for one of them."""
 
@@ -142,16 +150,23 @@ class World:
         return self.folder / f"clock-{number}"
 
 
+def is_working(node: NodeProcess) -> bool:
+    """Whether its process is neither dead nor paused."""
+    if node.process.poll() is not None:
+        return False
+    return Path(f"/proc/{node.process.pid}/stat").read_text().rpartition(")")[2].split()[0] != "T"
+
+
 @contextmanager
-def world(folder: Path, setup: Setup) -> Iterator[World]:
-    """A cluster that is ready: every node serves and all know one leader."""
+def world(folder: Path, setup: Setup, seed: int = 0) -> Iterator[World]:
+    """A cluster that is ready: every node serves and all know one leader. `seed` chooses the variant of a group."""
     with ExitStack() as stack:
         # Two loops: finding out who calls a node must not hold up the way to Redis.
         redis_ways, node_ways = ProxyThread(), ProxyThread()
         stack.callback(redis_ways.stop)
         stack.callback(node_ways.stop)
         made = World(folder, setup)
-        urls = _servers(stack, made, redis_ways)
+        urls = _group(stack, made, seed) if setup.servers == "group" else _servers(stack, made, redis_ways)
         ports = [free_port() for _ in range(NODES)]
         for_peers = [free_port() for _ in ports]
         made.to_node = [Proxy(node_ways, port) for port in for_peers]
@@ -162,11 +177,22 @@ def world(folder: Path, setup: Setup) -> Iterator[World]:
         wait_until_serving(*made.nodes)
         joined(made.nodes)
         made.nodes[0].post("/cluster/settings", {"name": "delegation_ms", "value": DELEGATION_MS})
-        replicas = {"one": int(setup.replica), "sentinel": 2, "cluster": 3}[setup.servers]
+        if made.group:
+            made.primary = made.group.wait_until_in_sync(made.nodes[0])[0]
+        replicas = {"one": int(setup.replica), "sentinel": 2, "cluster": 3, "group": 2}[setup.servers]
         wait_until(
             lambda: all(complete_replicas(node) == replicas for node in made.nodes), "the replicas to be in sync"
         )
         yield made
+
+
+def _group(stack: ExitStack, made: World, seed: int) -> list[str]:
+    """Start its servers; the REDIS_URL of each node."""
+    setup, variant = made.setup, variant_for(seed)
+    if setup.flavours:
+        variant = variant._replace(flavour=setup.flavours[0])
+    made.group = stack.enter_context(faulty_group(made.folder / "redis", variant, "--appendfsync", setup.fsync))
+    return [made.group.url] * NODES
 
 
 def _servers(stack: ExitStack, made: World, ways: ProxyThread) -> list[str]:

@@ -25,8 +25,9 @@ fuzz: $(VENV)/.test redis  ## Compare the responses of the HTTP fast path and of
 	@$(BIN)/python -m tests.server.http.protocol.fuzz $(ARGS)
 
 chaos: SEEDS := 60
-chaos: $(VENV)/.test redis js  ## Real clusters under faults, SEEDS=60 runs; ARGS="--nemesis flushall" chooses some
+chaos: $(VENV)/.test redis js  ## Real clusters under faults, SEEDS=60 runs; ARGS="--nemesis flushall" or ARGS=--group chooses some
 	@$(if $(ARGS),,$(BIN)/python -m pytest -q tests/chaos/self_tests/test_nemeses.py &&) $(BIN)/python -m tests.chaos --seeds $(SEEDS) --history build/chaos $(ARGS)
+	@$(if $(ARGS),,$(BIN)/python -m tests.chaos --group --first $(SEEDS) --seeds $(SEEDS) --history build/chaos)
 	@$(if $(ARGS),,$(BIN)/python -m tests.chaos.second_faults --seeds $(SEEDS))
 
 second-faults: $(VENV)/.test redis js  ## All named scenarios of a second fault during a failover; needs HAProxy and Linux namespaces

@@ -3,6 +3,7 @@
 from tests.chaos.nemeses import (
     clocks,
     data_loss,
+    group,
     nodes,
     redis_connections,
     redis_without_loss,
@@ -16,6 +17,7 @@ __all__ = [
     "Nemesis",
     "clocks",
     "data_loss",
+    "group",
     "nodes",
     "redis_connections",
     "redis_without_loss",

@@ -34,8 +34,13 @@ class Nemesis:
     job_ms: int = 0
     watchdog_ms: int = 1000
     """Leases of clients: see RunContext. A `job_ms` of 0 leaves it to chance."""
+    failovers: int = 1
+    """How many it may cause. Each may use as many generations as a single fault."""
+    has_survivor: bool = False
+    """Whether an in-sync server of a group keeps running with its data. Then not even a possible loss is reported."""
 
 
+GROUP_FAMILY = "replication group"
 FAMILIES = (
     "calm",
     "redis forgets",
@@ -47,6 +52,7 @@ FAMILIES = (
     "partitions",
     "clocks",
     "two in a row",
+    GROUP_FAMILY,
 )
 """In the order of the table."""
 REGISTERED: dict[str, Nemesis] = {}
@@ -65,6 +71,8 @@ def nemesis(
     clock_steps: Step = "",
     job_ms: int = 0,
     watchdog_ms: int = 1000,
+    failovers: int = 1,
+    has_survivor: bool = False,
     setup: Setup = Setup(),  # noqa: B008 - it cannot be changed
 ) -> Callable[[Fault], Fault]:
     """Registers a fault under its own name."""
@@ -72,7 +80,17 @@ def nemesis(
     def add(fault: Fault) -> Fault:
         name = fault.__name__
         REGISTERED[name] = Nemesis(
-            name, family, fault, setup, loses, keeps_earlier_writes, clock_steps, job_ms, watchdog_ms
+            name,
+            family,
+            fault,
+            setup,
+            loses,
+            keeps_earlier_writes,
+            clock_steps,
+            job_ms,
+            watchdog_ms,
+            failovers,
+            has_survivor,
         )
         return fault
 
