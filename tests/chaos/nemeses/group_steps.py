@@ -1,6 +1,7 @@
 """The steps that the nemeses of a replication group share."""
 
 import shutil
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -9,7 +10,20 @@ from tests.chaos.nemeses.commands import command
 from tests.chaos.world import World, is_working
 from tests.harness.nodes.raft_cluster import pause
 from tests.harness.redis.replication_group import server_states
-from tests.harness.support import NodeProcess, wait_until
+from tests.harness.support import Answer, HttpNode, NodeProcess, wait_until
+
+STATUS_EVERY_S = 0.2
+
+
+class _PolledNode(HttpNode):
+    """A status costs a node new connections to all servers. Polled at full speed, that starves it on a busy machine."""
+
+    def __init__(self, node: NodeProcess) -> None:
+        self.url = node.url
+
+    def get(self, path: str) -> Answer:
+        time.sleep(STATUS_EVERY_S)
+        return super().get(path)
 
 
 def working_node(world: World) -> NodeProcess:
@@ -26,7 +40,7 @@ def in_sync(world: World) -> list[FaultyMember]:
     """Waits until every running server is in sync. Returns them, the primary first."""
     node = working_node(world)
     with _status_on_failure(node):
-        servers = world.group.wait_until_in_sync(node)
+        servers = world.group.wait_until_in_sync(_PolledNode(node))
     world.primary = servers[0]
     return servers
 
@@ -42,7 +56,7 @@ def wait_for_successor(world: World, old: FaultyMember) -> FaultyMember:
     node = working_node(world)
 
     def successor() -> str:
-        states = server_states(node).items()
+        states = server_states(_PolledNode(node)).items()
         return next((address for address, state in states if state == "primary" and address != old.address), "")
 
     with _status_on_failure(node):
