@@ -67,13 +67,15 @@ class GroupControl(background.Daemon, work="failing Redis over"):
         self._failover = failover
         try:
             while is_in_term():
-                if self.peers.have_most_reported():  # their reports show whether this node has the wrong REDIS_URL
+                has_reports = self.peers.have_most_reported()  # they show whether this node has the wrong REDIS_URL
+                if has_reports:
                     async with self._lock:
                         await self._run_pass(failover)
                 lacks_primary = self.is_failing_over or self._member.machine.state.group is None
                 is_urgent = lacks_primary and not self.notice.blocker
                 pause_s = RETRY_S if is_urgent else background.until_beat_s(PASS_EVERY_S)
-                await background.first_of((runner.changed(), *failover.watch.losses()), pause_s)
+                losses = failover.watch.losses() if has_reports else []  # only a pass replaces a lost connection
+                await background.first_of((runner.changed(), *losses), pause_s)
         finally:
             self._failover, self.notice, self._blocked_since_s = None, LeaderNotice(), inf
             failover.watch.close()
