@@ -184,7 +184,8 @@ def _require_kept_data(observed: Observation, state: State, former: set[str], cu
     assert state.group is not None  # noqa: S101 - otherwise it is the first start
     choice, candidates = state.group.choice, former or set(observed.addresses)
     own = {view.address: view for view in observed.views if has_own_data(view, state)}
-    is_one_current = len(candidates - current) < (len(former) or len(eligible_run_ids(state)))
+    eligible_count = min(len(former) or len(eligible_run_ids(state)), len(candidates))
+    is_one_current = len(candidates - current) < eligible_count
     least_generation = choice.progress[0] if state.is_promoting else state.generation
     has_chosen_kept_data = choice.address in own and own[choice.address].progress.generation >= least_generation
     if not (is_one_current or has_chosen_kept_data):

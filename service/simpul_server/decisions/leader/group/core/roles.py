@@ -65,8 +65,9 @@ def has_changed_since_choice(chosen: ServerView, state: State) -> bool:
     """
     assert state.group is not None  # noqa: S101 - a server was chosen
     choice = state.group.choice
-    if chosen.is_primary and not state.is_promoting:
-        return False  # it serves, and the generations notice what it loses
+    if chosen.is_primary:
+        # Its first replica can give it new ids. Once it serves, the generations notice what it loses.
+        return state.is_promoting and chosen.progress < choice.progress
     return chosen.is_loading or choice.replication_id not in chosen.replication_ids or chosen.progress < choice.progress
 
 
