@@ -1,0 +1,158 @@
+"""Ways to break one rule of a replication group each. The enumeration must notice every one of them."""
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+import msgspec
+import pytest
+
+from simpul_server.decisions.leader.group.core import choice, eligibility, roles, triggers
+from simpul_server.decisions.replicated import rules
+from simpul_server.decisions.replicated.commands import ChoosePrimary, KeepInSync
+from tests.server.decisions.group import model
+
+Break = Callable[[pytest.MonkeyPatch], None]
+
+
+class BrokenRule(NamedTuple):
+    apply: Break
+    start: str
+    faults: int
+    kinds: str
+    """The faults to try. Leaving out the others keeps the test short."""
+
+
+def _replacing(name: str, replacement, *modules) -> Break:
+    def apply(patch: pytest.MonkeyPatch) -> None:
+        for module in modules:
+            patch.setattr(module, name, replacement)
+
+    return apply
+
+
+def _eligible_without(*checks: str) -> Break:
+    def is_eligible(view, state):
+        results = {
+            "run id": view.run_id in eligibility.eligible_run_ids(state),
+            "replication id": all(in_sync.replication_id in view.replication_ids for in_sync in state.in_sync),
+            "mark": eligibility.has_own_data(view, state),
+        }
+        return all(result for name, result in results.items() if name not in checks)
+
+    return _replacing("is_eligible", is_eligible, choice, roles)
+
+
+def _starting_as_primary(patch: pytest.MonkeyPatch) -> None:
+    restarted = model.Server.restarted
+    patch.setattr(model.Server, "restarted", lambda server, data: restarted(server, data)._replace(follows=""))
+
+
+def _ignoring_expected(kind: type) -> Break:
+    """The log applies a command although the choice or the set has changed since it was proposed."""
+    rule = rules.RULES[kind]
+
+    def applied(state, command, place):
+        current = msgspec.structs.replace(command, generation=state.generation, expected=state.in_sync_index)
+        return rule(state, current, place)
+
+    return lambda patch: patch.setitem(rules.RULES, kind, applied)
+
+
+def _without_freeze(patch: pytest.MonkeyPatch) -> None:
+    keep = rules.RULES[KeepInSync]
+
+    def applied(state, command, place):
+        group, state.group = state.group, None
+        outcome = keep(state, command, place)
+        state.group = group
+        return outcome
+
+    patch.setitem(rules.RULES, KeepInSync, applied)
+    _with_set_first(patch)
+
+
+def _with_set_first(patch: pytest.MonkeyPatch) -> None:
+    """The leader keeps up the old primary's set before it takes the next step of the failover."""
+    fail_over = model.World._fail_over
+    patch.setattr(model.World, "_fail_over", lambda world: world._keep_in_sync() or fail_over(world))
+
+
+def _without_closing(world: model.World):
+    return world._choose() or world._change_role()
+
+
+def _best_by_offset(observed, _state):
+    if len(observed.views) < len(observed.addresses):
+        raise choice.NoChoice
+    return max(observed.views, key=lambda view: view.offset)
+
+
+def _best_that_responds(observed, _state):
+    if not observed.views:
+        raise choice.NoChoice
+    return max(observed.views, key=lambda view: view.progress)
+
+
+def _best_of_all(observed, state):
+    if len(observed.views) < len(observed.addresses):
+        raise choice.NoChoice
+    return _best_that_responds(observed, state)
+
+
+BROKEN_RULES = {
+    "a server restarts as a primary": BrokenRule(
+        _starting_as_primary, "in sync", 1, "b restarts at once, disk snapshot"
+    ),
+    "the run id is not checked": BrokenRule(_eligible_without("run id"), "in sync", 2, "c lags|b crashes|failover c"),
+    "the replication id is not checked": BrokenRule(
+        _eligible_without("replication id"), "in sync", 2, "stale server|b crashes"
+    ),
+    "the mark is not checked": BrokenRule(_eligible_without("mark"), "in sync", 2, "full copy|b crashes"),
+    "the chosen server is not checked again": BrokenRule(
+        _replacing("has_changed_since_choice", lambda *_: False, roles, triggers), "in sync", 2, "full copy|failover"
+    ),
+    "the set is not frozen": BrokenRule(_without_freeze, "in sync", 2, "c lags|failover c"),
+    "an outdated choice is applied": BrokenRule(
+        _ignoring_expected(ChoosePrimary), "in sync", 3, "c lags|failover c|proposal is delayed"
+    ),
+    "older role connections stay open": BrokenRule(
+        _replacing("with_older_connection_closed", _without_closing, model.World),
+        "in sync",
+        3,
+        "failover c|its command is delayed|c is hidden",
+    ),
+    "the best copy is taken before all eligible servers respond": BrokenRule(
+        _replacing("_best_copy", _best_that_responds, choice), "minimum 0", 2, "c lags|power"
+    ),
+    "a lost volume is not waited for": BrokenRule(
+        _replacing("_best_copy", _best_of_all, choice), "two servers", 2, "a lags|b restarts at once, disk empty"
+    ),
+    "the best copy is taken by its offset": BrokenRule(
+        _replacing("_best_copy", _best_by_offset, choice), "two servers", 2, "a lags|b restarts at once, disk current"
+    ),
+    "a later generation in the data is ignored": BrokenRule(
+        _replacing("is_log_outdated", lambda *_: False, choice, roles, triggers),
+        "in sync",
+        3,
+        "b is hidden|b lags|old log",
+    ),
+    "the set of an old log is trusted": BrokenRule(
+        _replacing("_confirmed_by_data", lambda eligible, *_: eligible, choice),
+        "two servers",
+        3,
+        "a lags|old log|b restarts at once, disk current",
+    ),
+    "any server may be overwritten": BrokenRule(_replacing("why_kept", lambda *_: "", roles), "a wrong address", 0, ""),
+    "a server with missed writes is overwritten": BrokenRule(
+        _replacing("_has_missed_writes", lambda *_: False, roles),
+        "two servers",
+        2,
+        "a crashes|b restarts at once, disk snapshot",
+    ),
+    "the first start ignores the data": BrokenRule(
+        _replacing("_first_primary", lambda observed, _: observed.views[0], choice),
+        "entering a group of two",
+        1,
+        "a restarts at once, disk old",
+    ),
+}

@@ -1,0 +1,199 @@
+"""The faults of the model, the repairs that follow them, and the worlds in which histories begin."""
+
+from collections.abc import Callable, Iterator
+from functools import partial
+
+from simpul_server.decisions.leader.group.core.order import command_for_order
+from simpul_server.decisions.replicated.commands import ReleaseGroup
+from simpul_server.errors import SimpulError
+from tests.server.decisions.group.model import (
+    ADDRESSES,
+    OTHER_PROGRAM,
+    Data,
+    RoleCommand,
+    Server,
+    World,
+    generation_in,
+    writes_in,
+)
+
+Event = tuple[str, Callable[[], World]]
+DISKS = ("current", "unflushed", "snapshot", "old", "empty", "detached")
+
+
+def faults(world: World) -> Iterator[Event]:
+    """Each has a description, and a function that returns the world after it."""
+    for server in world.servers:
+        if server.is_up:
+            yield from _faults_of(world, server)
+        for disk in DISKS if server.is_up else DISKS[1:]:
+            if _can_start_with(server, disk):
+                verb = "restarts at once" if server.is_up else "starts"
+                yield f"{server.address} {verb}, disk {disk}", partial(_started, world, server, disk)
+    if world.in_flight is not None and world.late is None:
+        yield from _delays(world)
+    if world.backup_log not in (None, world.log) and not world.is_loss_accepted():
+        yield "the nodes start from an old log", partial(_with_old_log, world)
+    if all(server.is_up for server in world.servers):
+        yield "the power fails", lambda: _restarted_nodes(world._replace(servers=tuple(map(_stopped, world.servers))))
+    if world.has_used_primary:
+        yield "all nodes restart", partial(_restarted_nodes, world)
+
+
+def _restarted_nodes(world: World) -> World:
+    return world._replace(in_flight=None, late=None, lagging_log=None, has_used_primary=False)
+
+
+def _with_old_log(world: World) -> World:
+    return _restarted_nodes(world)._replace(
+        log=world.backup_log,
+        backup_log=None,
+        may_need_operator=True,
+        untraceable=world.untraceable | world.acknowledged,
+    )
+
+
+def _faults_of(world: World, server: Server) -> Iterator[Event]:
+    name = server.address
+    yield f"{name} crashes", lambda: world.with_server(_stopped(server))
+    if not server.is_hidden:
+        yield f"{name} is hidden from the leader", lambda: world.with_server(server._replace(is_hidden=True))
+    if world.source_of(server) is not None:
+        yield f"{name} lags", lambda: world.with_server(server._replace(is_cut_off=True))
+        yield f"a full copy to {name} fails", lambda: world.overwritten(server._replace(data=(), is_cut_off=True))
+        if _can_start_with(server, "old"):
+            yield f"{name} is made to copy a stale server", partial(_with_stale_copy, world, server)
+    if world.in_flight is None and world.late is None and server.responds:
+        yield from _orders(world, name)
+
+
+def _with_stale_copy(world: World, server: Server) -> World:
+    """Its process and this cluster's mark stay. The model keeps what it had as a detached volume."""
+    ids = {"replication_id": "stale", "earlier_replication_id": "", "offset": server.offset + 1}
+    stale = server._replace(data=_data_on(server.data, "old"), detached=server.data, is_cut_off=True, **ids)
+    return world.with_server(stale)._replace(may_need_operator=True)
+
+
+def _orders(world: World, address: str) -> Iterator[Event]:
+    for accepts_loss in (False, True):
+        try:
+            command = command_for_order(world.observed, world.log.state, address, accepts_loss=accepts_loss)
+        except SimpulError:
+            continue
+        flag = " --accept-loss" if accepts_loss else ""
+        ordered = world._replace(may_need_operator=world.may_need_operator or accepts_loss)
+        yield f"simpul redis failover {address}{flag}", partial(ordered.proposing, command)
+        return
+
+
+def _delays(world: World) -> Iterator[Event]:
+    """A leader keeps nothing in memory that it decides by. So a lost reply is a command that has arrived, and a change
+    of leader matters only for what is in flight."""
+    delayed = world._replace(in_flight=None, late=world.in_flight)
+    if not isinstance(world.in_flight, RoleCommand):
+        yield "the proposal is delayed", lambda: delayed
+        return
+    target = world.at(world.in_flight.address)
+    yield "the leader changes, and its command is delayed", lambda: delayed
+    if target.responds:
+        hidden = target._replace(is_hidden=True)
+        yield "the same, and the next leader does not reach that server", lambda: delayed.with_server(hidden)
+
+
+def repairs(world: World) -> Iterator[Event]:
+    """They end a fault, and so are not counted."""
+    if world.late is not None:
+        yield "the delayed message arrives", lambda: world._replace(late=None).delivered(world.late)
+    for server in world.servers:
+        if not server.is_up:
+            yield f"{server.address} starts, disk current", lambda server=server: _started(world, server, "current")
+        elif server.is_hidden or server.is_cut_off:
+            healed = server._replace(is_hidden=False, is_cut_off=False)
+            yield f"{server.address} is connected again", lambda healed=healed: world.with_server(healed)
+
+
+def _stopped(server: Server) -> Server:
+    return server._replace(is_up=False, is_hidden=False, is_cut_off=False)
+
+
+def _can_start_with(server: Server, disk: str) -> bool:
+    if disk == "detached":
+        return server.detached is not None
+    return disk == "current" or (server.detached is None and _data_on(server.data, disk) != server.data)
+
+
+def _data_on(data: Data, disk: str) -> Data:
+    """`unflushed` lacks the latest write. `snapshot` is from the start of the current generation, `old` from before."""
+    if disk == "unflushed":
+        return data[:-1] if data and isinstance(data[-1], str) and generation_in(data) else data
+    if disk == "snapshot":
+        return data[: data.index(generation_in(data)) + 1] if generation_in(data) else data
+    if disk == "old":
+        return data[: data.index(generation_in(data))] if generation_in(data) else data
+    return () if disk == "empty" else data
+
+
+def _started(world: World, server: Server, disk: str) -> World:
+    data = server.detached if disk == "detached" else _data_on(server.data, disk)
+    detached = {"old": server.data, "empty": server.data, "detached": None}.get(disk, server.detached)
+    if disk in ("unflushed", "snapshot", "detached"):
+        world = world._replace(untraceable=world.untraceable | (writes_in(server.data) - writes_in(data)))
+    world = world._replace(may_need_operator=world.may_need_operator or disk != "current")
+    return world.with_server(server.restarted(data)._replace(detached=detached))
+
+
+# Where histories begin
+
+
+def _unassigned(count: int = 3) -> tuple[Server, ...]:
+    return tuple(Server(address).restarted(()) for address in ADDRESSES[:count])
+
+
+def _serving(world: World) -> World:
+    """In its second generation, so that a disk and a log can be older."""
+    first = world.settled()
+    command = command_for_order(first.observed, first.log.state, "b", accepts_loss=False)
+    second = first._replace(in_flight=command).settled()
+    return second._replace(backup_log=second.log)
+
+
+def _with_lagging_replica(world: World) -> World:
+    return world.with_server(world.at("c")._replace(is_cut_off=True))._replace(is_write_due=True).settled()
+
+
+def _with_stranger() -> World:
+    """The third address leads to a server that is not the group's."""
+    world = _serving(World(_unassigned()))
+    return world.with_server(world.at("c").restarted((OTHER_PROGRAM,)))._replace(may_need_operator=True)
+
+
+def _first_start(*data: Data) -> World:
+    servers = tuple(server._replace(data=own) for server, own in zip(_unassigned(), data, strict=True))
+    return World(servers, may_need_operator=True, given_up=frozenset().union(*map(writes_in, data)))
+
+
+def _entering(new: World) -> World:
+    """The nodes were stopped under Sentinel, and have started with the group's URL. If the primary restarts before it
+    is chosen, nothing shows which copy is the best."""
+    world = _serving(new)
+    log = world.log.applied(ReleaseGroup(world.log.generation, world.log.index))
+    return world._replace(log=log, backup_log=None, lagging_log=None, has_used_primary=False, may_need_operator=True)
+
+
+def _with_backup_replica() -> World:
+    world = World(_unassigned())
+    return _serving(world.with_server(world.at("c")._replace(is_backup=True)))._replace(may_need_operator=True)
+
+
+STARTS: dict[str, Callable[[], World]] = {
+    "in sync": lambda: _serving(World(_unassigned())),
+    "one replica lags": lambda: _with_lagging_replica(_serving(World(_unassigned()))),
+    "two servers": lambda: _serving(World(_unassigned(2), minimum=0)),
+    "minimum 0": lambda: _serving(World(_unassigned(), minimum=0)),
+    "priority 0": _with_backup_replica,
+    "a wrong address": _with_stranger,
+    "entering a group": lambda: _entering(World(_unassigned())),
+    "entering a group of two": lambda: _entering(World(_unassigned(2), minimum=0)),
+    "first start": lambda: _first_start((), (), ("earlier",)),
+    "first start with two data sets": lambda: _first_start(("one",), ("another",), ()),
+}

@@ -1,0 +1,442 @@
+"""A model of a replication group: three servers, the log, the leader, and nodes that write.
+
+The choices and role changes are those of `decisions/leader/group/core`, and the log applies its real rules. Redis and
+the upkeep of the in-sync set are modelled. `World.step` takes the next step of the recovery, and faults.py can strike
+between any two. A command or a proposal takes two steps, so that a fault can also come between a view and its effect.
+"""
+
+from functools import lru_cache
+from typing import NamedTuple
+
+import msgspec
+
+from simpul_server.decisions.leader.group.core import choice, membership, roles, triggers
+from simpul_server.decisions.leader.group.core.choice import NoChoice, Observation
+from simpul_server.decisions.replicated import rules
+from simpul_server.decisions.replicated.commands import (
+    BeginGeneration,
+    Blessed,
+    ChoosePrimary,
+    InSync,
+    KeepInSync,
+    Place,
+    RaiseGeneration,
+    Replica,
+)
+from simpul_server.decisions.replicated.state import Generation, GroupState, State
+from simpul_server.store.topology.group_view import UNASSIGNED, Progress, ServerView
+
+ADDRESSES = ("a", "b", "c")
+CLUSTER = "ours"
+OTHER_PROGRAM = "a key of another program"
+
+Data = tuple[int | str, ...]
+"""What a server has applied. A number is the fence of that generation, and a text is a write."""
+
+
+class Violation(Exception):
+    """An invariant does not hold."""
+
+
+def writes_in(data: Data) -> set[str]:
+    return {entry for entry in data if isinstance(entry, str)}
+
+
+def generation_in(data: Data) -> int:
+    return next((entry for entry in reversed(data) if isinstance(entry, int)), 0)
+
+
+class Server(NamedTuple):
+    address: str
+    data: Data = ()
+    follows: str = UNASSIGNED
+    starts: int = 0
+    promotions: int = 0
+    replication_id: str = ""
+    earlier_replication_id: str = ""
+    offset: int = 0
+    has_backlog: bool = False
+    is_up: bool = True
+    is_hidden: bool = False
+    """Whether the leader cannot reach it. The other nodes and servers can."""
+    is_cut_off: bool = False
+    """Whether it receives nothing from the server that it follows."""
+    is_backup: bool = False
+    owner: str = ""
+    detached: Data | None = None
+    """A volume that it had before, and that may come back."""
+
+    @property
+    def run_id(self) -> str:
+        return f"{self.address}{self.starts}"
+
+    @property
+    def is_primary(self) -> bool:
+        return self.is_up and not self.follows
+
+    @property
+    def responds(self) -> bool:
+        return self.is_up and not self.is_hidden
+
+    def restarted(self, data: Data) -> "Server":
+        """Without the ids and the offset of its stream, which an append-only file does not keep."""
+        started = self._replace(data=data, follows=UNASSIGNED, starts=self.starts + 1, promotions=0, is_up=True)
+        return started._replace(
+            replication_id=started.run_id, earlier_replication_id="", offset=0, has_backlog=False, is_cut_off=False
+        )
+
+    def with_backlog(self) -> "Server":
+        """A primary begins a new stream when its first replica connects, and forgets both ids."""
+        return self._replace(has_backlog=True, replication_id=f"{self.replication_id}+", earlier_replication_id="")
+
+    def replicating(self, follows: str) -> "Server":
+        """The effect of REPLICAOF."""
+        if follows or not self.follows:
+            return self._replace(follows=follows)
+        return self._replace(
+            follows="",
+            promotions=self.promotions + 1,
+            replication_id=f"{self.run_id}.{self.promotions + 1}",
+            earlier_replication_id=self.replication_id,
+        )
+
+    def copy_of(self, source: "Server") -> "Server":
+        """It keeps its earlier id only if the source can continue its stream."""
+        if self.replication_id == source.replication_id:
+            earlier_id = self.earlier_replication_id
+        elif self.replication_id == source.earlier_replication_id and self.data == source.data[: len(self.data)]:
+            earlier_id = self.replication_id
+        else:
+            earlier_id = ""
+        ids = {"replication_id": source.replication_id, "earlier_replication_id": earlier_id}
+        return self._replace(data=source.data, offset=source.offset, owner=source.owner, has_backlog=True, **ids)
+
+
+@lru_cache(maxsize=1 << 16)
+def view_of(server: Server) -> ServerView:
+    generation = generation_in(server.data)
+    return ServerView(
+        server.address,
+        server.run_id,
+        server.follows,
+        server.replication_id,
+        server.earlier_replication_id,
+        server.offset,
+        has_keys=bool(server.data),
+        cluster_id=CLUSTER if generation else "",
+        progress=Progress(generation, len(writes_in(server.data)) if generation else 0),
+        owner=server.owner,
+        is_backup=server.is_backup and bool(server.follows),
+    )
+
+
+class Log(NamedTuple):
+    """The part of the replicated state that a group uses, in a form that can be hashed."""
+
+    generation: int = 0
+    primary: Blessed | None = None
+    in_sync: tuple[InSync, ...] = ()
+    index: int = 0
+    group: bytes = msgspec.msgpack.encode(None)
+
+    def applied(self, command) -> "Log":
+        state = _state_of.__wrapped__(self)
+        if rules.RULES[type(command)](state, command, Place(self.index + 1, 0)).code != "ok":
+            return self
+        primary = state.primaries[0] if state.primaries else None
+        return Log(state.generation, primary, state.in_sync, state.in_sync_index, msgspec.msgpack.encode(state.group))
+
+    @property
+    def state(self) -> State:
+        return _state_of(self)
+
+    @property
+    def members(self) -> tuple[Replica, ...]:
+        return self.in_sync[0].replicas if self.in_sync else ()
+
+
+@lru_cache(maxsize=1 << 16)
+def _state_of(log: Log) -> State:
+    return State(
+        cluster_id=CLUSTER,
+        generations=[Generation(log.generation, "", 0, (log.primary,))] if log.primary else [],
+        in_sync=log.in_sync,
+        in_sync_index=log.index,
+        group=msgspec.msgpack.decode(log.group, type=GroupState | None),
+    )
+
+
+class RoleCommand(NamedTuple):
+    address: str
+    run_id: str
+    """A command reaches only the process at the other end of its connection."""
+    follows: str
+
+
+class World(NamedTuple):
+    servers: tuple[Server, ...]
+    log: Log = Log()
+    minimum: int = 1
+    in_flight: RoleCommand | ChoosePrimary | KeepInSync | None = None
+    late: RoleCommand | ChoosePrimary | KeepInSync | None = None
+    """It is delayed, and can arrive at any time."""
+    lagging_log: Log | None = None
+    """That of a node which has missed the latest generation, and still writes."""
+    backup_log: Log | None = None
+    has_used_primary: bool = True
+    is_write_due: bool = True
+    """Nodes write once after each fault and each step. More writes would show nothing new."""
+    acknowledged: frozenset[str] = frozenset()
+    untraceable: frozenset[str] = frozenset()
+    """The writes that a server has lost within its generation, as in a crash before an fsync. After the log was set
+    back, any write may be missing from a server that it names as complete."""
+    given_up: frozenset[str] = frozenset()
+    """Those that the primary may lack, but whose last copy must stay."""
+    may_need_operator: bool = False
+    """Whether a disk or the log has lost something, or the set-up is wrong."""
+
+    def at(self, address: str) -> Server:
+        return self.servers[ADDRESSES.index(address)]
+
+    def with_server(self, server: Server) -> "World":
+        return self._replace(servers=tuple(server if old.address == server.address else old for old in self.servers))
+
+    @property
+    def observed(self) -> Observation:
+        views = tuple(view_of(server) for server in self.servers if server.responds)
+        return Observation(ADDRESSES[: len(self.servers)], views, self.has_used_primary)
+
+    def source_of(self, server: Server) -> Server | None:
+        """The server that feeds this one: a primary, or a replica that is fed by one."""
+        if not server.is_up or server.is_cut_off or server.follows in ("", UNASSIGNED):
+            return None
+        source = self.at(server.follows)
+        if source.is_primary:
+            return source
+        is_fed = source.is_up and not source.is_cut_off and source.follows not in ("", UNASSIGNED)
+        return source if is_fed and self.at(source.follows).is_primary else None
+
+    def replicas_of(self, primary: Server) -> list[Server]:
+        following = (server for server in self.servers if self.source_of(server) == primary)
+        return [server for server in following if server.replication_id == primary.replication_id]
+
+    def accepted_primary(self, log: Log) -> Server | None:
+        primaries = (server for server in self.servers if server.is_primary)
+        return next((server for server in primaries if _identity(server) == log.primary), None)
+
+    # The recovery
+
+    def step(self) -> "World | None":
+        """The world after the next step; None if nothing is left to do. Raises Violation.
+
+        Redis copies before the leader acts, as polling cannot prevent that. A replica that lags gives the other order.
+        """
+        if self.in_flight is not None:
+            return self._replace(in_flight=None).delivered(self.in_flight)
+        steps = (self._write, self._copy, self._fail_over, self._begin_generation, self._fence, self._keep_in_sync)
+        return next((world for step in steps if (world := step()) is not None), None)
+
+    def delivered(self, message) -> "World":
+        if isinstance(message, RoleCommand):
+            server = self.at(message.address)
+            is_connected = server.is_up and server.run_id == message.run_id
+            changed = self.with_server(server.replicating(message.follows)) if is_connected else self
+            return changed._replace(is_write_due=not message.follows or self.is_write_due)
+        return self._replace(log=self.log.applied(message), is_write_due=True)
+
+    def _write(self) -> "World | None":
+        if not self.is_write_due:
+            return None
+        world = self._replace(is_write_due=False)
+        for log in filter(None, (self.lagging_log, self.log)):
+            primary = world.accepted_primary(log)
+            if primary is not None and generation_in(primary.data) == log.generation:
+                world = world._write_to(primary, log)
+        return world
+
+    def _write_to(self, primary: Server, log: Log) -> "World":
+        """Only the replicas that have kept up get the write. It is acknowledged if the whole in-sync set has it."""
+        if len(log.members) < self.minimum:
+            return self
+        write = f"{primary.replication_id}:{primary.offset}"
+        copies = [replica for replica in self.replicas_of(primary) if replica.data == primary.data]
+        world = self
+        for server in (primary, *copies):
+            world = world.with_server(server._replace(data=(*server.data, write), offset=server.offset + 1))
+        if not {member.address for member in log.members} <= {replica.address for replica in copies}:
+            return world
+        world = world._replace(acknowledged=world.acknowledged | {write})
+        if (serving := world.accepted_primary(world.log)) and serving.address != primary.address:
+            raise Violation(f"{primary.address} acknowledged a write after {serving.address} had replaced it")
+        return world
+
+    def _fail_over(self) -> "World | None":
+        """The leader's pass. It takes every silent primary for dead."""
+        if isinstance(self.late, RoleCommand) and self.at(self.late.address).responds:
+            return self.with_older_connection_closed()
+        if isinstance(self.late, ChoosePrimary):
+            return None  # it waits for the outcome
+        return self._choose() or self._change_role()
+
+    def with_older_connection_closed(self) -> "World | None":
+        return self._replace(late=None)
+
+    def _choose(self) -> "World | None":
+        state, observed = self.log.state, self.observed
+        if state.group is not None:
+            chosen = self.at(state.group.choice.address)
+            contact = triggers.Contact(view_of(chosen) if chosen.responds else None, silent_s=1)
+            trigger = triggers.why_lost(contact, observed.views, state, patience_s=1)
+            if trigger is None:
+                return None
+            if trigger is triggers.Trigger.CHANGED and chosen.is_primary and not self.may_need_operator:
+                raise Violation("the leader gave up a primary that has all its data")
+        try:
+            return self.proposing(choice.command_for(choice.next_primary(observed, state), observed, state))
+        except NoChoice:
+            return None
+
+    def proposing(self, command: ChoosePrimary) -> "World":
+        if not command.may_miss_writes:
+            return self._replace(in_flight=command)
+        # A leader that cannot trust its log takes an old primary's last, unacknowledged writes for missed ones.
+        may_need_operator = self.may_need_operator or command.choice.is_complete
+        return self._without_hidden_losses(command)._replace(in_flight=command, may_need_operator=may_need_operator)
+
+    def _change_role(self) -> "World | None":
+        for view, follows in roles.next_changes(self.observed.views, self.log.state):
+            return self._replace(in_flight=RoleCommand(view.address, view.run_id, follows))
+        return None
+
+    def _copy(self) -> "World | None":
+        for server in self.servers:
+            source = self.source_of(server)
+            if source is not None and not source.has_backlog:
+                return self.with_server(source.with_backlog())
+            if source is not None and (copied := server.copy_of(source)) != server:
+                return self.overwritten(copied)
+        return None
+
+    def _begin_generation(self) -> "World | None":
+        state = self.log.state
+        primary = self.at(state.group.choice.address) if state.group else None
+        if (
+            primary is None
+            or not (primary.is_primary and primary.responds)
+            or self.accepted_primary(self.log) == primary
+        ):
+            return None
+        replicas = tuple(map(_member, self.replicas_of(primary)))
+        sets = membership.first_sets([InSync(primary.run_id, primary.replication_id, replicas, self.minimum)], state)
+        if sets is None:
+            return None
+        number = max(state.highest_generation, generation_in(primary.data)) + 1
+        raised = RaiseGeneration(state.generation, number, (_identity(primary),), "-")
+        log = self.log.applied(BeginGeneration(raised, self.log.index, sets, is_intact=False))
+        if log == self.log:
+            return None
+        world = self._replace(log=log, lagging_log=self.log if self.log.primary else None, has_used_primary=True)
+        return world.taken_over_by(primary)
+
+    def _fence(self) -> "World | None":
+        primary = self.accepted_primary(self.log)
+        if primary is None or not primary.responds or generation_in(primary.data) >= self.log.generation:
+            return None
+        world = self
+        for server in (primary, *(replica for replica in self.replicas_of(primary) if replica.data == primary.data)):
+            world = world.with_server(
+                server._replace(data=(*server.data, self.log.generation), offset=server.offset + 1)
+            )
+        return world._replace(is_write_due=True)
+
+    def _keep_in_sync(self) -> "World | None":
+        """A replica that has caught up joins, and is complete one step later. One that lags leaves."""
+        primary = self.accepted_primary(self.log)
+        if primary is None or not primary.responds or isinstance(self.late, KeepInSync):
+            return None
+        before = {member.address: member for member in self.log.members}
+        replicas = []
+        for server in self.replicas_of(primary):
+            member = before.get(server.address)
+            if member is not None and not server.responds:
+                replicas.append(member)
+            elif server.data == primary.data:
+                is_known = member is not None and member.run_id == server.run_id
+                replicas.append(msgspec.structs.replace(_member(server), is_complete=is_known))
+        if len(replicas) < self.minimum:
+            replicas += [member for member in before.values() if all(member.address != r.address for r in replicas)]
+        in_sync = InSync(primary.run_id, primary.replication_id, tuple(replicas), self.minimum)
+        command = KeepInSync(self.log.generation, self.log.index, (in_sync,))
+        if (in_sync,) == self.log.in_sync or self.log.applied(command) == self.log:
+            return (
+                None if self.has_used_primary or self.log.state.is_promoting else self._replace(has_used_primary=True)
+            )
+        return self._replace(in_flight=command)
+
+    # The invariants
+
+    def copies(self) -> list[Data]:
+        return [data for server in self.servers for data in (server.data, server.detached) if data]
+
+    def is_loss_accepted(self) -> bool:
+        state = self.log.state
+        return state.is_promoting and state.group.choice.accepts_loss
+
+    def overwritten(self, server: Server) -> "World":
+        """The world in which replication has replaced the data of this server. The last copy of a write must stay."""
+        world = self.with_server(server)
+        erased = writes_in(self.at(server.address).data).difference(*map(writes_in, world.copies()))
+        if OTHER_PROGRAM in erased:
+            raise Violation(f"the data of another program on {server.address} was overwritten")
+        if erased & (self.acknowledged | self.given_up) and not self.is_loss_accepted():
+            raise Violation(f"the last copy of an acknowledged write was overwritten on {server.address}")
+        return world
+
+    def taken_over_by(self, primary: Server) -> "World":
+        """A new primary must have each acknowledged write that any server has, also on a detached volume."""
+        kept = self.acknowledged & writes_in(primary.data)
+        if self.log.state.group.choice.accepts_loss:
+            return self._replace(acknowledged=kept, given_up=frozenset(), lagging_log=None)
+        if (self.acknowledged - kept) & set().union(*map(writes_in, self.copies())):
+            raise Violation(f"{primary.address} became the primary without an acknowledged write that a server has")
+        return self._replace(acknowledged=kept)
+
+    def _without_hidden_losses(self, command: ChoosePrimary) -> "World":
+        """The exceptions from the invariants. They need a write that a server has lost without a trace.
+
+        The leader does not wait for every server. So if such a write is only on one that is away, the new primary
+        lacks it. That server's copy must still stay, unless it runs and already replicates the chosen address: Redis
+        then copies the new primary by itself.
+        """
+        awaited = set()
+        if not command.choice.is_complete and self.log.state.group is not None:
+            awaited = {self.log.state.group.choice.address, *(member.address for member in self.log.members)}
+        known = (server for server in self.servers if server.responds or server.address in awaited)
+        hidden = (self.acknowledged & self.untraceable).difference(*(writes_in(server.data) for server in known))
+        following = (s for s in self.servers if s.is_up and s.is_hidden and s.follows == command.choice.address)
+        given_up = (self.given_up | hidden).difference(*(writes_in(server.data) for server in following))
+        return self._replace(acknowledged=self.acknowledged - hidden, given_up=given_up)
+
+    def require_recovery(self) -> None:
+        """Call this when every fault has ended, and no step is left. Staying down would satisfy the invariants."""
+        if self.may_need_operator or all(generation_in(server.data) < self.log.generation for server in self.servers):
+            return  # the latter: the generation had begun, and all servers restarted before one had its fence
+        complete = {member.run_id for member in self.log.members if member.is_complete}
+        if self.accepted_primary(self.log) is None or len(complete) < len(self.servers) - 1:
+            raise Violation("the group has not recovered")
+
+    def settled(self) -> "World":
+        world = self
+        while (following := world.step()) is not None:
+            world = following
+        return world
+
+
+def _identity(primary: Server) -> Blessed:
+    """As `Incarnation.is_same`, this ignores the new id of a first backlog."""
+    return Blessed(primary.run_id, primary.replication_id.removesuffix("+"))
+
+
+def _member(server: Server) -> Replica:
+    """The leader knows the run id only of a replica that it reaches."""
+    return Replica(server.address, server.run_id if server.responds else "")

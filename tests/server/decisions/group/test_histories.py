@@ -1,0 +1,42 @@
+"""In every history of a replication group, no acknowledged write is lost and no last copy is overwritten."""
+
+from random import Random
+
+import pytest
+
+from tests.server.decisions.group.broken_rules import BROKEN_RULES
+from tests.server.decisions.group.faults import STARTS
+from tests.server.decisions.group.histories import explore, walk
+from tests.server.decisions.group.model import Violation
+
+
+@pytest.mark.parametrize("start", STARTS)
+def test_group_keeps_its_invariants_after_any_one_fault(start):
+    assert explore(STARTS[start](), 1) > 1
+
+
+@pytest.mark.slow
+@pytest.mark.release
+@pytest.mark.timeout(3600)
+@pytest.mark.parametrize("start", STARTS)
+def test_group_keeps_its_invariants_after_any_two_faults(start):
+    assert explore(STARTS[start](), 2) > explore(STARTS[start](), 1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("start", STARTS)
+def test_group_keeps_its_invariants_in_random_histories_of_six_faults(start):
+    world = STARTS[start]()
+    for seed in range(300):
+        walk(world, 6, Random(seed))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", BROKEN_RULES)
+def test_enumeration_finds_a_loss_if_a_rule_of_groups_is_broken(name, monkeypatch):
+    rule = BROKEN_RULES[name]
+    start = STARTS[rule.start]()
+    explore(start, rule.faults, rule.kinds)
+    rule.apply(monkeypatch)
+    with pytest.raises(Violation, match=r"acknowledged|overwritten"):
+        explore(start, rule.faults, rule.kinds)
