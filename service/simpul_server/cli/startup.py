@@ -7,7 +7,7 @@ from pathlib import Path
 import click
 
 from simpul_server import __version__
-from simpul_server.cli.common import Failure, OperatorCommand, checked_redis_url, data_option
+from simpul_server.cli.common import Failure, Misuse, OperatorCommand, checked_redis_url, data_option
 from simpul_server.settings import config
 from simpul_server.settings.definitions import SETTINGS
 
@@ -54,6 +54,14 @@ NODES_MAX = 40
     help="Port of the Redis that it starts. 0 chooses a free port.",
 )
 @click.option(
+    "--replicas",
+    type=click.Choice(["0", "2"]),
+    default="0",
+    show_default=True,
+    help="Replicas of the Redis that it starts, on the ports after --redis-port. With 2, you can kill the primary, "
+    "and no acknowledged write is lost. Releases before 0.18.0 then refuse the data folder.",
+)
+@click.option(
     "--appendfsync",
     type=click.Choice(["everysec", "always"]),
     default="everysec",
@@ -61,12 +69,22 @@ NODES_MAX = 40
     help="What a power failure may lose. See docs/guarantees.md#durability.",
 )
 def up(
-    *, nodes: int, port: int, metrics_port: int, data: Path, redis_url: str | None, redis_port: int, appendfsync: str
+    *,
+    nodes: int,
+    port: int,
+    metrics_port: int,
+    data: Path,
+    redis_url: str | None,
+    redis_port: int,
+    replicas: str,
+    appendfsync: str,
 ) -> None:
     """Run a development cluster in the foreground: a Redis and a few nodes on this machine."""
     from simpul_server.development import dev_cluster  # noqa: PLC0415
 
-    options = dev_cluster.Options(nodes, port, metrics_port, data, redis_url, redis_port, appendfsync)
+    if redis_url and int(replicas):
+        raise Misuse("--replicas cannot be used with --redis-url: name your own servers in a redis+group:// URL")
+    options = dev_cluster.Options(nodes, port, metrics_port, data, redis_url, redis_port, appendfsync, int(replicas))
     try:
         sys.exit(dev_cluster.run(options))
     except dev_cluster.UpError as error:

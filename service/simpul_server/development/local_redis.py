@@ -12,6 +12,7 @@ import re
 import shutil
 import socket
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 
 from simpul_server.development import clean_stop, redis_files
@@ -43,17 +44,29 @@ class LocalRedis:
     def __init__(self, process: Child, port: int, log_path: Path, password: str) -> None:
         self.child = process
         self.port = port
+        self.address = f"{HOST}:{port}"
         self.log_path = log_path
         self.password = password
         self.url = f"redis://{f':{password}@' if password else ''}{HOST}:{port}/0"
         self.run_id = ""
         self.clean_restart: tuple[str, str] | None = None
         """The run ids of the previous process and of this one, if the previous one stopped with everything saved."""
+        self.has_saved_everything = False
+        """Whether it was stopped, and all its data is in its files."""
 
     def last_lines(self, count: int) -> list[str]:
         """The last lines of its log, or of its output if it has no log yet."""
         logged = self.log_path.read_text(encoding="utf-8", errors="replace") if self.log_path.exists() else ""
         return [*self.child.tail, *filter(None, logged.splitlines())][-count:]
+
+    async def wait_for_rewrite(self) -> None:
+        """Waits while it rewrites its AOF. After a full copy, a server refuses to stop until that is done."""
+        while self.child.exit_code is None:
+            info = await _info(self)
+            is_rewriting = "1" in (info.get("aof_rewrite_in_progress"), info.get("aof_rewrite_scheduled"))
+            if info.get("loading") != "1" and (not is_rewriting or info.get("aof_last_bgrewrite_status") != "ok"):
+                return
+            await asyncio.sleep(_PROBE_EVERY_S)
 
     async def stop(self) -> int:
         """Stop the server gracefully. Returns the number of bytes that it is known not to have saved.
@@ -67,23 +80,27 @@ class LocalRedis:
             return buffered
         is_aof_complete = info.get("aof_enabled") == "1" and info.get("aof_last_write_status") == "ok"
         if is_aof_complete and self.child.exit_code == 0:
+            self.has_saved_everything = True
             clean_stop.record(self.log_path.parent, self.run_id)
         return 0
 
 
-async def start(folder: Path, *, port: int = 0, appendfsync: str = "everysec", password: str = "") -> LocalRedis:
+async def start(
+    folder: Path, *, port: int = 0, appendfsync: str = "everysec", password: str = "", options: Sequence[str] = ()
+) -> LocalRedis:
     """Start a server with its data in `folder`, and return once it is ready. Port 0 means any free port. Without
-    a `password`, every user of the machine can use the server.
+    a `password`, every user of the machine can use the server. `options` are added to its command line.
 
     Raises LocalRedisError.
     """
     programs = _programs()
     folder = _usable(folder)
     stopped_run_id = clean_stop.consume(folder)
+    options = ("--appendfsync", appendfsync, *options)
     reasons = []
     for program in programs:
         try:
-            redis = await _start_on_a_port(program, folder, port, appendfsync, password)
+            redis = await _start_on_a_port(program, folder, port, options, password)
         except _Unreadable as error:
             reasons.append(f"\n    {program}: {error}")
             continue
@@ -97,14 +114,14 @@ async def start(folder: Path, *, port: int = 0, appendfsync: str = "everysec", p
     )
 
 
-async def _start_on_a_port(program: Path, folder: Path, port: int, appendfsync: str, password: str) -> LocalRedis:
+async def _start_on_a_port(program: Path, folder: Path, port: int, options: Sequence[str], password: str) -> LocalRedis:
     for _ in range(0 if port else _PORT_TRIES - 1):
         try:
-            return await _start_once(program, folder, _free_port(), appendfsync, password)
+            return await _start_once(program, folder, _free_port(), options, password)
         except _PortTaken:
             # Another program took the port first. If the port was requested, another attempt would not help.
             continue
-    return await _start_once(program, folder, port or _free_port(), appendfsync, password)
+    return await _start_once(program, folder, port or _free_port(), options, password)
 
 
 class _PortTaken(LocalRedisError):
@@ -115,7 +132,7 @@ class _Unreadable(LocalRedisError):
     pass
 
 
-async def _start_once(program: Path, folder: Path, port: int, appendfsync: str, password: str) -> LocalRedis:
+async def _start_once(program: Path, folder: Path, port: int, options: Sequence[str], password: str) -> LocalRedis:
     log_path = folder / "redis.log"
     if log_path.exists():
         # One old log is kept, because it shows the reason after a crash.
@@ -126,7 +143,6 @@ async def _start_once(program: Path, folder: Path, port: int, appendfsync: str, 
         "dir": str(folder),
         "logfile": str(log_path),
         "appendonly": "yes",
-        "appendfsync": appendfsync,
         # A rewrite of the AOF forks and takes a core from the nodes. A file this small is read in a few seconds anyway.
         "auto-aof-rewrite-min-size": "256mb",
         "save": "",  # no snapshots in addition to the AOF
@@ -135,8 +151,9 @@ async def _start_once(program: Path, folder: Path, port: int, appendfsync: str, 
     }
     # The settings are in a file, because everybody can read the arguments of a process.
     secrets = folder / "redis.conf"
-    secrets.write_text(f"requirepass {password}\n" if password else "", encoding="ascii")
+    secrets.write_text(f"requirepass {password}\nmasterauth {password}\n" if password else "", encoding="ascii")
     command = [str(program), str(secrets), *(part for name, value in settings.items() for part in (f"--{name}", value))]
+    command += options
     try:
         if redis_files.would_ignore(program, folder):
             raise _Unreadable("it is older than Redis 7, and would start empty")

@@ -7,6 +7,7 @@ every node has responded to. So it only counts time in which the nodes were runn
 import asyncio
 import json
 import logging
+from collections.abc import Awaitable, Callable
 from contextlib import closing
 from time import monotonic
 from typing import Any
@@ -15,6 +16,7 @@ from weakref import WeakSet
 from simpul_server.decisions.generations.layout_2 import MIGRATION_NOTICE
 from simpul_server.error_registry import ClusterForeign, NoDelegation, StoreLoading, StoreRefused
 from simpul_server.store.lua_build.lua_header import SYNTAX_ERROR
+from simpul_server.store.topology.group_view import ServerView
 
 log = logging.getLogger("simpul.up")
 
@@ -25,6 +27,8 @@ _PROBE_EVERY_S = 0.05
 _ACTIVATION_WAIT_S = 10.0
 _FIX = "Fix the script, and start again."
 _OK = 200
+_ASKS_FOR_ORDER = "--accept-loss"
+"""A leader that cannot choose the primary of a group names this option."""
 _NOT_OURS = (
     "waiting %g s for an operator: this Redis holds the data of the cluster %s. If that one is permanently lost, "
     "take its data over: simpul adopt %s --quarantine-ms N --url %s"
@@ -35,13 +39,20 @@ class NotReady(Exception):
     """The nodes are running, and waiting does not make them ready. The message has the reason of each."""
 
 
-async def wait_until_ready(urls: list[str], *, owns_redis: bool) -> None:
+OnlyCopy = Callable[[], Awaitable[ServerView | None]]
+"""Returns the server that has all data of a replication group, while that group has no primary."""
+
+
+async def wait_until_ready(
+    urls: list[str], *, owns_redis: bool, root_key: str = "", only_copy: OnlyCopy | None = None
+) -> None:
     """Waits until all nodes are ready, and regularly logs what it is waiting for. Raises NotReady.
 
     With `owns_redis`, data of another cluster in that Redis is taken over. That cluster used the same folder before,
     with other ports or another number of nodes. It has ended, because this process now has the lock of the folder.
+    `root_key` is for such changes, because the cluster may require API keys.
     """
-    start = _Start(urls, owns_redis=owns_redis)
+    start = _Start(urls, owns_redis=owns_redis, root_key=root_key)
     reporting = asyncio.create_task(start.report(), name="report what the start is waiting for")
     try:
         probes_left = round(PATIENCE_S / _PROBE_EVERY_S)
@@ -49,6 +60,8 @@ async def wait_until_ready(urls: list[str], *, owns_redis: bool) -> None:
             is_starting = await asyncio.gather(*map(start.probe, list(start.reasons)))
             if not start.reasons:
                 return
+            if only_copy is not None and not any(is_starting):
+                await start.name_primary(only_copy)
             probes_left -= not any(is_starting)
             if probes_left <= 0:
                 late = "".join(f"\n    {url}: {reason}" for url, reason in start.reasons.items())
@@ -84,10 +97,11 @@ async def _check_syntax(url: str) -> None:
 
 
 class _Start:
-    def __init__(self, urls: list[str], *, owns_redis: bool) -> None:
+    def __init__(self, urls: list[str], *, owns_redis: bool, root_key: str) -> None:
         self.reasons = dict.fromkeys(urls, "it does not respond")
         """The nodes that are not ready yet, and why."""
         self._owns_redis = owns_redis
+        self._root_key = root_key
         self._former_clusters: set[str] = set()
         """Those that were adopted or reported."""
 
@@ -113,21 +127,40 @@ class _Start:
             await _check_syntax(url)
         return status == 0 or body.get("code") == StoreLoading.code or MIGRATION_NOTICE in reason
 
+    async def name_primary(self, only_copy: OnlyCopy) -> None:
+        """Orders the leader to use the only copy of the data.
+
+        Its log may name the servers of the last run, and it cannot know that the best of their copies was kept. The
+        next probe repeats an order that is refused, as before an election or an adoption.
+        """
+        url, server = next(iter(self.reasons)), await only_copy()
+        # If all servers are empty, the leader may be about to choose another one, and to accept writes there.
+        if server is None or not (server.has_keys or await self._is_leader_blocked(url)):
+            return
+        order = {"address": server.address, "accept_loss": True}
+        status, body = await _request(url, "/cluster/fail-over", order, self._root_key)
+        if status != _OK:
+            log.debug("%s is not the primary yet: %s", server.address, body.get("detail", status))
+
+    async def _is_leader_blocked(self, url: str) -> bool:
+        _, cluster = await _request(url, "/cluster", None, self._root_key)
+        return _ASKS_FOR_ORDER in str(cluster.get("wrong"))
+
     async def _on_foreign_data(self, url: str, cluster_id: str) -> None:
         if cluster_id in self._former_clusters:
             return
         self._former_clusters.add(cluster_id)
         if not self._owns_redis:
             log.warning(_NOT_OURS, PATIENCE_S, cluster_id, cluster_id, url)
-        elif not await _adopt(url, cluster_id):
+        elif not await _adopt(url, cluster_id, self._root_key):
             self._former_clusters.discard(cluster_id)
 
 
-async def _adopt(url: str, cluster_id: str) -> bool:
+async def _adopt(url: str, cluster_id: str, key: str) -> bool:
     """Takes over the data of a former cluster without a quarantine. Redis ended regularly and started with all its
     data, so it has forgotten no lock.
     """
-    status, body = await _request(url, "/cluster/adopt", {"cluster_id": cluster_id, "quarantine_ms": 0})
+    status, body = await _request(url, "/cluster/adopt", {"cluster_id": cluster_id, "quarantine_ms": 0}, key)
     if status != _OK:
         log.info("the data of cluster %s is not adopted yet: %s", cluster_id, body.get("detail", status))
         return False
@@ -139,15 +172,19 @@ async def _adopt(url: str, cluster_id: str) -> bool:
     return True
 
 
-async def _request(url: str, path: str, fields: dict[str, Any] | None = None) -> tuple[int, dict[str, Any]]:
+async def _request(
+    url: str, path: str, fields: dict[str, Any] | None = None, key: str = ""
+) -> tuple[int, dict[str, Any]]:
     """Status and fields of the response. Without a response, the status is 0 and `detail` has the reason."""
     # Imported while the nodes start, so that neither they nor other commands wait for it.
     from simpul.aio.wire import Connector  # noqa: PLC0415
+    from simpul.transport.api_key import headers_with  # noqa: PLC0415
     from simpul.transport.call import Call  # noqa: PLC0415
     from simpul.transport.response_errors import why_failed  # noqa: PLC0415
     from simpul.transport.wire import Endpoint  # noqa: PLC0415
 
-    endpoint, call = Endpoint(url, {}), Call(path, b"" if fields is None else json.dumps(fields).encode())
+    endpoint = Endpoint(url, headers_with(key))
+    call = Call(path, b"" if fields is None else json.dumps(fields).encode())
     try:
         with closing(await Connector(endpoint, None, WeakSet()).connect(PATIENCE_S)) as connection:
             response = await connection.request(endpoint.encode(call, {}), monotonic() + PATIENCE_S)
