@@ -119,15 +119,17 @@ def test_clean_restarts_with_and_without_replicas_keep_locks_and_report_no_loss(
 
 @pytest.mark.release
 def test_other_clusters_adopt_the_folder_with_api_keys_enforced(start: Start) -> None:
-    """The first cluster returns to data that another group owns, and to data that a single server has changed."""
+    """The first cluster returns to another's data, and then to data that it has adopted before, but a third owns."""
     first = start(*REPLICAS)
     request(first, "/access/enforce-keys", enforce=True)
     assert call(f"{first.urls[0]}/cluster").status == 401
     publish(first)
     assert first.end() == 0
-    runs = [(REPLICAS, None, 3), (REPLICAS, first, 1), ((), None, 1), (REPLICAS, first, 1), ((), first, 1)]
-    for published, (words, same_as, nodes) in enumerate(runs, 2):
-        up = start(*words, same_as=same_as, nodes=nodes)
+    clusters = {"first": first}
+    runs = [("second", REPLICAS), ("first", REPLICAS), ("trio", REPLICAS), ("second", ()), ("first", REPLICAS)]
+    for published, (name, words) in enumerate([*runs, ("first", ())], 2):
+        up = start(*words, same_as=clusters.get(name), nodes=3 if name == "trio" else 1)
+        clusters.setdefault(name, up)
         request(up, "/lock/acquire", resource=f"r{published}", owner="bob", timeout=10)
         publish(up)
         assert message_count(up) == published

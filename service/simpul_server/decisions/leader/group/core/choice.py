@@ -129,7 +129,7 @@ def _best_copy(observed: Observation, state: State) -> ServerView:
     """All that were eligible have restarted or are silent. A silent one may have writes that no other server has.
     So may a replica that was joining the set, because writes waited for it."""
     own = [view for view in observed.views if has_own_data(view, state)]
-    if not own:
+    if all(is_owned_by_another(view, state) for view in own):
         require_no_other_owner(observed.views, state)  # as after a restore of that cluster's backup
     current = {view.address for view in _with_current_data(observed, state)}
     former = _formerly_eligible(observed, state)
