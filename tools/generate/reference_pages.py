@@ -13,7 +13,7 @@ from simpul_server.catalog import OPERATIONS, READS, SECTIONS
 from simpul_server.http.api_document.openapi import document
 from simpul_server.keys import Keys
 from simpul_server.settings.definitions import SETTINGS
-from simpul_server.store.connection.redis_permissions import OF_SENTINEL, Rights
+from simpul_server.store.connection.redis_permissions import OF_GROUP, OF_REPLICATION_LINK, OF_SENTINEL, Rights
 from tools.generate.data_page import data_page
 from tools.generate.memory_page import memory_page
 from tools.generate.page_parts import table, with_parts, with_urls_as_code
@@ -72,10 +72,14 @@ def _with(guarantee: response_guarantees.Guarantee) -> Iterator[str]:
 def _redis_user_page() -> str:
     alone, clustered = (Rights(Keys("simpul"), of_redis_cluster=is_one).rules for is_one in (False, True))
     sentinel_cli = "redis-cli -p 26379"
+    link_rules = ("resetchannels", "on", ">another-long-password", *OF_REPLICATION_LINK)
     parts = {
         "new user": _create_user(alone),
         "user of one server": _grant_commands((*alone, "+select")),
         "user of a cluster": _grant_commands(clustered),
+        "keys of a group": _set_user((rule for rule in OF_GROUP if rule.startswith("~")), "redis-cli"),
+        "user of a group": _grant_commands((*alone, "+select", *OF_GROUP)),
+        "user of the replication link": _set_user(link_rules, "redis-cli", "simpul-replica"),
         "new user of a sentinel": _create_user(OF_SENTINEL, sentinel_cli),
         "user of a sentinel": _grant_commands(OF_SENTINEL, sentinel_cli),
     }
@@ -94,9 +98,9 @@ def _grant_commands(rules: Iterable[str], program: str = "redis-cli") -> str:
     return _set_user(sorted(rule for rule in rules if rule.startswith("+")), program)
 
 
-def _set_user(rules: Iterable[str], program: str) -> str:
+def _set_user(rules: Iterable[str], program: str, user: str = "simpul") -> str:
     """A wrapped line for the shell."""
-    lines = textwrap.wrap(f"{program} ACL SETUSER simpul {shlex.join(rules)}", 110, break_on_hyphens=False)
+    lines = textwrap.wrap(f"{program} ACL SETUSER {user} {shlex.join(rules)}", 110, break_on_hyphens=False)
     return "```sh not-run: tests/cluster/redis/test_redis_rights.py runs it\n" + " \\\n  ".join(lines) + "\n```\n"
 
 

@@ -15,6 +15,7 @@ from simpul.common.terminal_text import escaped
 
 from simpul_server.cli.common import Failure, Misuse, OperatorGroup, note
 from simpul_server.cli.node_requests import Node, NodeAway, NotANode, Refusal, node_option
+from simpul_server.cli.status import SERVER_COLUMNS, server_cells
 from simpul_server.cli.table import titled_table
 
 _POLL_S = 0.2
@@ -95,10 +96,10 @@ def _order_failover(node: Node, address: str, request_id: str, wait_s: float, *,
 
 def _show_loss(node: Node, problem: Mapping[str, Any]) -> None:
     address, overwritten = problem["address"], problem["overwritten"].split(", ")
-    rows = [("server", "state", "generation", "round", "after the failover")]
+    rows: list[Sequence[str]] = [(*SERVER_COLUMNS, "after the failover")]
     for server in _servers_in(node.get("/cluster"), node):
         outcome = "is overwritten" if server["address"] in overwritten else "loses nothing"
-        rows.append((*_progress_cells(server), "is the primary" if server["address"] == address else outcome))
+        rows.append((*server_cells(server), "is the primary" if server["address"] == address else outcome))
     click.echo(f"{address} is not known to have every acknowledged write.\n")
     click.echo("\n".join(titled_table(rows)))
     click.echo("\nThe server with the highest generation, and then the highest round, has the most writes.")
@@ -207,8 +208,3 @@ def _describe_unsettled(servers: Iterable[Server]) -> str:
 def _describe_state(server: Server) -> str:
     state = "being promoted" if server["state"] == "promoting" else server["state"]
     return f"{server['address']} is {state}" + (f" ({server['detail']})" if server["detail"] else "")
-
-
-def _progress_cells(server: Server) -> tuple[str, ...]:
-    progress = ("-" if server[field] is None else str(server[field]) for field in ("generation", "rounds"))
-    return server["address"], server["state"].replace("_", " "), *progress

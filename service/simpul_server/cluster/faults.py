@@ -7,6 +7,7 @@ from simpul_server.cluster.guidance import RUNBOOK, page_about
 from simpul_server.cluster.nodes import ClusterNode
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.node.admission import WRONG_URL, has_wrong_url
+from simpul_server.decisions.status.group_status import advice_in
 from simpul_server.decisions.status.node_health import NodeHealth
 from simpul_server.error_registry import (
     NodeDiskChanged,
@@ -55,8 +56,10 @@ def faults_of(
     leader_faults = _leader_faults(authority, nodes)
     faults += leader_faults
     faults += _blocked_writes(primaries, authority)
-    faults += _group_faults(primaries, authority)
-    faults += _local_faults(health)
+    group_faults = _group_faults(primaries, authority)
+    faults += group_faults
+    if not (group_faults and isinstance(health.store, StoreUnavailable)):  # which only follows from that fault
+        faults += _local_faults(health)
     if not leader_faults:  # only the leader knows the state of the other nodes
         faults += _peer_faults(authority, health, nodes)
     return faults
@@ -85,8 +88,7 @@ def _group_faults(primaries: Primaries, authority: Authority) -> list[ClusterFau
         reason = WRONG_URL
     if not reason:
         return []
-    cause, _, action = reason.partition(". ")
-    return [ClusterFault(_ALL, f"Redis group: {cause}.", f"{action}.", f"{RUNBOOK}#simpulfailoverblocked")]
+    return [ClusterFault(_ALL, *advice_in(f"Redis group: {reason}"), f"{RUNBOOK}#simpulfailoverblocked")]
 
 
 def _local_faults(health: NodeHealth) -> list[ClusterFault]:

@@ -5,7 +5,7 @@ that made it. No data of a cluster or of another program is changed.
 """
 
 import asyncio
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import closing
 from dataclasses import replace
 from time import perf_counter
@@ -62,7 +62,7 @@ _Failure = DialError | SimpulError | TimeoutError | OSError
 
 
 class Finding(NamedTuple):
-    """The result for one primary."""
+    """The result for one primary, or for one server of a replication group."""
 
     address: str
     fault: str
@@ -75,6 +75,16 @@ class Finding(NamedTuple):
     notes: tuple[str, ...] = ()
     is_loading: bool = False
     """Whether the only known fault is that it is still loading its data."""
+
+
+class Report(NamedTuple):
+    """The result for all of REDIS_URL."""
+
+    findings: Sequence[Finding]
+    warnings: Sequence[str]
+    notes: Sequence[str] = ()
+    roles: Mapping[str, str] = {}
+    """In a replication group: `primary`, `replica` or `unassigned`, by the address of each server that was read."""
 
 
 class Check:
@@ -104,9 +114,9 @@ class Check:
         try:
             holders = await find_primaries(self._keys.partitions, self._url, self._timeout_s)
         except DialError as error:
-            return [self._failed(", ".join(self._url.seeds), error)]
+            return [self.failed(", ".join(self._url.seeds), error)]
         one_partition_at = {server: partition for partition, server in holders.items()}
-        return await asyncio.gather(*(self._primary(*entry) for entry in sorted(one_partition_at.items())))
+        return await asyncio.gather(*(self.primary(*entry) for entry in sorted(one_partition_at.items())))
 
     async def sentinel_warnings(self) -> list[str]:
         """A warning if the URL omits sentinels that a node could not learn."""
@@ -116,7 +126,8 @@ class Check:
         health = await sentinels.health(CONNECT_S)
         return [f"{health.omission} {OMISSION_ACTION}"] if health.omission else []
 
-    async def _primary(self, server: Server, partition: Partition) -> Finding:
+    async def primary(self, server: Server, partition: Partition) -> Finding:
+        """Tests one primary, which has this partition."""
         timeout_s = self._timeout_s
         shared = Multiplexer(address=server.address, in_flight_max=1000, timeout_s=timeout_s, on_lost=lambda _: None)
 
@@ -150,7 +161,7 @@ class Check:
                     probes = await prober.probe(replication.copied, replication, found.replication_id, wait_s=None)
         except (DialError, SimpulError, TimeoutError, OSError) as error:
             # A full cache fails the check, and more memory alone would not make it safe.
-            return self._failed(server.address, error)._replace(risks=guards_off)
+            return self.failed(server.address, error)._replace(risks=guards_off)
         finally:
             shared.close("the check is over")
         can_wait = found.has_both_ids and offers.allows("WAIT")
@@ -188,7 +199,8 @@ class Check:
             except DialError:
                 raise DialError("messages that scripts publish do not reach subscribers") from None
 
-    def _failed(self, address: str, error: _Failure) -> Finding:
+    def failed(self, address: str, error: _Failure) -> Finding:
+        """The finding for a server whose test has raised this error."""
         if any(words in str(error) for words in _LOADING_ERRORS):
             fault = "Redis is loading its data. Check again when `INFO persistence` shows `loading:0`."
             return Finding(address, fault, is_loading=True)

@@ -14,6 +14,7 @@ from tests.harness.support import RedisServer
 PAGE = read_page("docs/reference/redis-user.md")
 
 ALONE, CLUSTERED, SENTINELS = "One server, or behind Sentinel", "Redis Cluster", "On the sentinels"
+GROUPED = "A replication group"
 _WITHOUT = re.findall(r"^\* `\+(.+?)`", PAGE.section("What a node can do without"), re.MULTILINE)
 DISPENSABLE = {*_WITHOUT, *(command.partition("|")[0] for command in _WITHOUT)}
 """Redis 6.2 names no subcommands."""
@@ -50,6 +51,17 @@ def words_of(section: str) -> list[str]:
         text = PAGE.section("Create the user") + text
     rules = re.findall(r"ACL SETUSER simpul (.+)", text.replace("\\\n", ""))
     return ["ACL", "SETUSER", "simpul", *shlex.split(" ".join(rules))]
+
+
+def group_options(*without: str) -> list[str]:
+    """The options of a server with both documented users of a replication group, less these rules."""
+    of_nodes = [rule for rule in words_of(GROUPED)[2:] if rule not in without]
+    link = PAGE.section("The replication link")
+    (of_link,) = re.findall(r"ACL SETUSER (.+)", link)
+    login = (
+        word for name, value in re.findall(r"^(master\w+) (.+)", link, re.MULTILINE) for word in (f"--{name}", value)
+    )
+    return ["--user", *of_nodes, "--user", *shlex.split(of_link), *login]
 
 
 def with_user(url: str) -> str:

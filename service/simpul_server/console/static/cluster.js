@@ -40,6 +40,25 @@ function Scripts() {
     </div>`;
 }
 
+const SETTLED_STATES = ["primary", "in_sync", "backup"];
+
+function ServerState({ state }) {
+  const text = state.replace("_", " ");
+  return SETTLED_STATES.includes(state) ? text : html`<strong>${text}</strong>`;
+}
+
+function ReplicationGroup({ servers }) {
+  return html`<h2>Replication group</h2>
+    <${Table} label="Replication group" rows=${servers} none="None." idOf=${(row) => row.address} columns=${[
+      ["Server", (row) => row.address],
+      ["State", (row) => html`<${ServerState} state=${row.state} />`],
+      ["Generation", (row) => row.generation ?? "–", true],
+      ["Round", (row) => row.rounds ?? "–", true],
+      ["Version", (row) => row.version ?? "–"],
+      ["Note", (row) => (row.detail ? html`<${Advice}>${row.detail}<//>` : "–")],
+    ]} />`;
+}
+
 export function Cluster() {
   const { value, error } = useLive(() => get("/cluster"), []);
   if (!value) return html`<${Problem} error=${error} />`;
@@ -61,6 +80,7 @@ export function Cluster() {
       ["Accepted", ([, row]) => (row?.is_blessed ? "yes" : "no")],
       ["Replicas", ([, row]) => (row?.replicas ? `${row.replicas}, ${row.in_sync.length} in sync` : (row?.replicas ?? "–")), true],
     ]} />
+    ${value.redis_group && html`<${ReplicationGroup} servers=${value.redis_group} />`}
     <h2>Scripts</h2><${Scripts} />
     <h2>Generations</h2>
     <${Table} label="Generations" rows=${value.generations} none="None." idOf=${(row) => row.number} columns=${[

@@ -15,6 +15,10 @@ _RECONNECT = (
     "A new address takes effect after `CLIENT KILL TYPE master` on the replica, and other programs get it too: "
     "see docs/operate/redis.md#replicas-that-nodes-cannot-reach"
 )
+_ANNOUNCE_IN_GROUP = (
+    "If it is running, set replica-announce-ip and replica-announce-port there to its address in REDIS_URL, and run "
+    "`CLIENT KILL TYPE master` on it"
+)
 _UNVERIFIED: dict[Problem | None, tuple[str, str]] = {
     Problem.UNREACHABLE: (
         "Simpul cannot connect to the replica {address} ({error})",
@@ -47,6 +51,7 @@ def risks_of(
     probes: Mapping[str, Probe],
     *,
     has_electors: bool,
+    is_group: bool = False,
 ) -> list[Risk]:
     """The risks of the server and of its replicas. `durability` is the setting of this node, and `probes` has the
     results for the connected replicas. `has_electors` is False if REDIS_URL names one server."""
@@ -58,6 +63,8 @@ def risks_of(
         risks = [risk for risk in risks if risk.name not in ("crash_loses", "crash_unknown")]
     if durability == "fsync":
         risks += offers.fsync_off
+    if is_group:
+        return [*map(_crash_in_group, risks), *_of_group_replicas(in_sync, probes)]
     if replication is None or any(risk.name == "failover_loses" for risk in risks):
         return risks
     if durability == "primary" and in_sync is None and replication.copied:
@@ -73,11 +80,17 @@ def risks_before_start(
     *,
     durability: str,
     has_electors: bool,
+    is_group: bool,
 ) -> list[Risk]:
     """The risks that a node would report once the replicas have joined the in-sync set."""
     members = (Replica(address, probe.run_id, True) for address, probe in probes.items() if not probe.is_backup)
     in_sync = None if durability == "primary" else InSync("", "", tuple(members), minimum)
-    return risks_of(offers, replication, in_sync, durability, probes, has_electors=has_electors)
+    return risks_of(offers, replication, in_sync, durability, probes, has_electors=has_electors, is_group=is_group)
+
+
+def risks_as_primary(offers: Offers, *, durability: str) -> list[Risk]:
+    """The risks that a server of a replication group would have after a failover to it."""
+    return risks_of(offers, None, None, durability, {}, has_electors=True, is_group=True)
 
 
 def replicas_to_probe(replication: Replication, in_sync: InSync | None) -> list[str]:
@@ -106,6 +119,32 @@ def _of_replica_memory(offers: Offers, probes: Mapping[str, Probe]) -> Iterator[
         cause = f"{'; '.join(smaller)}, and its primary has {primary_limit}"
         effect = "after a failover to it, Redis can be full at once, and then evicts keys or refuses writes"
         yield Risk("replica_memory_lower", cause, effect, advice.RAISE_REPLICA_MEMORY, ())
+
+
+def _crash_in_group(risk: Risk) -> Risk:
+    """After the crash of one server, the leader promotes another that has every acknowledged write."""
+    if risk.name not in ("crash_loses", "restart_loses"):
+        return risk
+    return risk._replace(effect=f"if the primary and its in-sync replicas all fail, {risk.effect}")
+
+
+def _of_group_replicas(in_sync: InSync | None, probes: Mapping[str, Probe]) -> Iterator[Risk]:
+    """The leader promotes no replica that lags or is unverified, so none of these risks breaks a promise."""
+    verified = {replica.address for replica in in_sync.replicas if replica.run_id} if in_sync else set()
+    causes = [
+        _UNVERIFIED[probe.problem][0].format(address=address, error=probe.error)
+        for address, probe in sorted(probes.items())
+        if probe.problem in (Problem.UNREACHABLE, Problem.WRONG_SERVER) and address not in verified
+    ]
+    if causes:
+        yield Risk("replica_unknown", "; ".join(causes), "it cannot take over", _ANNOUNCE_IN_GROUP, ())
+    if ahead := ", ".join(sorted(at for at, probe in probes.items() if probe.problem is Problem.CLOCK_AHEAD)):
+        cause, action = _UNVERIFIED[Problem.CLOCK_AHEAD]
+        effect = f"a failover to it loses no write, but is reported as a possible loss, and {_BLOCKS_LOCKS}"
+        yield Risk("replica_clock_ahead", cause.format(address=ahead), effect, action, ())
+    if backups := ", ".join(sorted(address for address, probe in probes.items() if probe.is_backup)):
+        effect = "it is promoted only by name, and may then lack writes"
+        yield Risk("replica_excluded", f"the replica {backups} has replica-priority 0", effect, "", ())
 
 
 def _of_replicas(

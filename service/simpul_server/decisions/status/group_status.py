@@ -4,7 +4,7 @@ Each node asks the servers itself. So this needs no leader, and a server that ha
 """
 
 from collections.abc import Iterator, Mapping
-from typing import Literal
+from typing import Literal, NamedTuple
 
 import msgspec
 
@@ -39,18 +39,32 @@ class GroupServer(msgspec.Struct, frozen=True):
     """A counter in its data. Within a generation, the server with the highest one has the most writes."""
 
 
+class Advice(NamedTuple):
+    """Sentences for operators."""
+
+    detail: str
+    action: str
+
+
+class GroupRisks(NamedTuple):
+    obstacles: list[Advice]
+    """Why a failover would fail or do harm."""
+    server_problems: list[Advice]
+    """What is wrong with single servers. A failover may still be possible."""
+
+
 async def group_servers(group: Group | None, machine: DecisionMachine) -> list[GroupServer]:
     """Empty without a group."""
     return describe_servers(await group.survey_for_status(), machine.state) if group else []
 
 
-async def group_obstacles(group: Group | None, machine: DecisionMachine) -> list[tuple[str, str]]:
-    """Why a failover would fail or do harm, each with what to do. Empty without a group."""
+async def group_risks(group: Group | None, machine: DecisionMachine) -> GroupRisks:
+    """Empty without a group."""
     if group is None:
-        return []
-    obstacles = list(_obstacles(await group.survey_for_status(), machine.state))
-    refusals = (refusal.partition("). ") for refusal in group.notice.refusals)
-    return obstacles + [(f"{cause}).", f"{action}.") if action else (f"{cause}.", "") for cause, _, action in refusals]
+        return GroupRisks([], [])
+    results, state = await group.survey_for_status(), machine.state
+    refusals = (_refusal_advice(refusal) for refusal in group.notice.refusals)
+    return GroupRisks([*_obstacles(results, state), *refusals], list(_server_problems(results, state)))
 
 
 def describe_servers(results: Results, state: State) -> list[GroupServer]:
@@ -78,9 +92,13 @@ def _state_of(view: ServerView, primary: ServerView | None, state: State) -> tup
         return _state_of_replica(view, primary, state)
     if primary is not None and (reason := why_unused(view, primary, state)):
         return "unused", reason
-    if view.is_unassigned:
-        return "unassigned", ""
-    return "unassigned", f"it replicates {view.follows}" if view.follows else "it runs as a primary"
+    return "unassigned", _describe_unassigned(view)
+
+
+def _describe_unassigned(view: ServerView) -> str:
+    if view.is_primary:
+        return "it runs as a primary, but the nodes do not use it"
+    return "it waits for the leader to give it a role" if view.is_unassigned else f"it still replicates {view.follows}"
 
 
 def _state_of_replica(view: ServerView, primary: ServerView, state: State) -> tuple[ServerState, str]:
@@ -97,26 +115,50 @@ def _state_of_replica(view: ServerView, primary: ServerView, state: State) -> tu
     return "syncing", "it is connecting to the primary. If this lasts, read its log, and check masterauth"
 
 
-def _obstacles(results: Results, state: State) -> Iterator[tuple[str, str]]:
-    if watched := [view.address for view in _views(results) if view.has_sentinel]:
-        yield f"A sentinel watches {', '.join(watched)}, and can undo a failover.", "Stop and disable every sentinel."
-    servers, primary = describe_servers(results, state), chosen_view(_views(results), state)
-    if state.group is None or primary is None or state.is_promoting:
+def _obstacles(results: Results, state: State) -> Iterator[Advice]:
+    views = _views(results)
+    if watched := [view.address for view in views if view.has_sentinel]:
+        detail = f"A sentinel watches {', '.join(watched)}, and can undo a failover."
+        yield Advice(detail, "Stop and disable every sentinel.")
+    primary = chosen_view(views, state)
+    if primary is None or state.is_promoting:
         return  # that is a fault, and not a risk
+    servers = describe_servers(results, state)
+    # A replica that is not linked may never be, as with a wrong password.
+    replicas = [view for view in views if view.follows == primary.address and view.is_linked]
+    missing = [server.address for server in servers if server.state not in ("primary", "in_sync", "backup")]
+    action = f"Start or repair {', '.join(missing)}." if missing else "Add a server whose replica-priority is not 0."
+    if not any(server.state == "in_sync" for server in servers):
+        yield Advice(f"No failover is possible: no replica of {primary.address} is eligible.", action)
+    elif len(replicas) <= minimum_of(state):
+        needs = f"the new primary would have {len(replicas) - 1} replicas, and writes need {minimum_of(state)}"
+        yield Advice(f"A failover of Redis at {primary.address} would not restore writes: {needs}.", action)
+
+
+def _server_problems(results: Results, state: State) -> Iterator[Advice]:
+    primary = chosen_view(_views(results), state)
+    if state.group is None or primary is None or state.is_promoting:
+        return
     if not state.group.chosen_run_ids.get(primary.run_id):
-        yield (
+        yield Advice(
             f"{primary.address} was a primary before the cluster chose it. If it restarts as one, it can empty its "
             "replicas.",
             f"Put {START_OPTION} on the command line of every server, and run `simpul redis failover`.",
         )
-    for server in servers:
+    for server in describe_servers(results, state):
         if server.state == "unused":
-            cause, _, action = server.detail.partition(". ")
-            yield f"{server.address} is not used: {cause}.", f"{action}."
-    replicas = [server for server in servers if server.state in ("in_sync", "backup", "syncing")]
-    bring_back = "`simpul status` shows what each server lacks."
-    if not any(server.state == "in_sync" for server in servers):
-        yield f"No failover is possible: no replica of {primary.address} is in sync.", bring_back
-    elif len(replicas) <= minimum_of(state):
-        needs = f"the new primary would have {len(replicas) - 1} replicas, and writes need {minimum_of(state)}"
-        yield f"A failover of Redis at {primary.address} would not restore writes: {needs}.", bring_back
+            yield advice_in(f"{server.address} is not used: {server.detail}")
+        elif server.state == "unreachable":
+            yield Advice(f"{server.address} is unreachable from this node.", "Start it, or repair the network to it.")
+
+
+def _refusal_advice(refusal: str) -> Advice:
+    """The reply of Redis stands in parentheses, and may have sentences of its own."""
+    cause, _, action = refusal.rpartition("). ")
+    return Advice(f"{cause}).", f"{action}.") if cause else advice_in(refusal)
+
+
+def advice_in(text: str) -> Advice:
+    """Splits a text of the leader, whose first sentence says what is wrong."""
+    cause, _, action = text.partition(". ")
+    return Advice(f"{cause}.", f"{action}." if action else "")

@@ -131,7 +131,8 @@ async def _view(link: Link, primaries: Primaries, machine: DecisionMachine, dura
         wait_s = RESPONSE_S if durability != "primary" and replicas_to_probe(replication, in_sync) else PROBE_WAIT_S
         replication_id = offers.info.get("master_replid", "")
         probes = await link.replica_prober.probe(replication.copied, replication, replication_id, wait_s=wait_s)
-    risks = risks_of(offers, replication, in_sync, durability, probes, has_electors=not primaries.has_one_address)
+    has_electors, is_group = not primaries.has_one_address, primaries.group is not None
+    risks = risks_of(offers, replication, in_sync, durability, probes, has_electors=has_electors, is_group=is_group)
     return RedisView(
         incarnation=str(incarnation),
         is_blessed=is_accepted_primary(incarnation, machine.state.primaries),

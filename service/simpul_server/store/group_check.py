@@ -1,0 +1,82 @@
+"""Tests one server of a replication group for `simpul check`, whatever its role. It changes no role and no data."""
+
+import asyncio
+from contextlib import closing
+from typing import Any, NamedTuple
+
+import hiredis
+
+from simpul_server.keys import GROUP_IN_SYNC, GROUP_OWNER, Keys
+from simpul_server.settings.redis_url import RedisUrl
+from simpul_server.store.connection.error_replies import is_lack_of_rights
+from simpul_server.store.connection.offers import Offers, ask_offers
+from simpul_server.store.connection.redis_permissions import Rights
+from simpul_server.store.durability.replication import replication_of
+from simpul_server.store.topology.group_connection import ServerConnection
+from simpul_server.store.topology.group_view import ServerView
+
+_CLIENT_NAME = "simpul-check"
+_TRY_OWNER_WRITE = ("MSET", GROUP_OWNER, "", GROUP_IN_SYNC)
+"""The last value is missing, so Redis checks the permissions for both keys, and then writes nothing."""
+_ONLY_AS_PRIMARY = "cannot be used with replica"
+
+
+class Announcement(NamedTuple):
+    """The settings from which a replica's address in the INFO of its primary is made."""
+
+    host: str
+    """`replica-announce-ip`. If it is empty, the primary shows the IP address of the connection."""
+    port: int
+
+
+class CheckedServer(NamedTuple):
+    view: ServerView
+    offers: Offers
+    """What it offers once it is the primary."""
+    replicas: tuple[str, ...] = ()
+    """The addresses that its connected replicas announce."""
+    announcement: Announcement | None = None
+    """None if it refuses CONFIG GET."""
+
+
+async def check_server(url: RedisUrl, address: str, keys: Keys, timeout_s: float) -> CheckedServer:
+    """Raises the errors of `ServerConnection`, and those of `Rights.check`."""
+    with closing(_CheckConnection(url, address, keys.partitions[0])) as connection:
+        await connection.open(_CLIENT_NAME, timeout_s)
+        async with asyncio.timeout(timeout_s):
+            return await connection.check(Rights(keys, of_redis_cluster=False), is_tls=url.is_tls)
+
+
+class _CheckConnection(ServerConnection):
+    async def check(self, rights: Rights, *, is_tls: bool) -> CheckedServer:
+        view = await self.view()
+        info = await self._call("INFO")
+        if view.is_loading:
+            return CheckedServer(view, Offers({}, {}))
+        await self._call("CLIENT SETNAME", _CLIENT_NAME)
+        await self.check_permissions()
+        await self._check_owner_write()
+        # Redis checks a permission before it refuses a write to a replica.
+        untested = await rights.check(self._send_as_to_primary, self._server)
+        offers = await ask_offers(self._send_as_to_primary, info, untested)
+        replication = replication_of(info)
+        replicas = tuple(replication.copied) if replication else ()
+        return CheckedServer(view, offers, replicas, await self._announcement(is_tls=is_tls))
+
+    async def _check_owner_write(self) -> None:
+        replies = await self._send(*self._in_database_0(_TRY_OWNER_WRITE))
+        if any(is_lack_of_rights(str(reply)) or "unknown command" in str(reply) for reply in replies):
+            self._reply_in_database_0("MSET", replies)
+
+    async def _send_as_to_primary(self, *words: Any) -> Any:
+        """A replica refuses WAIT and WAITAOF for its role. That shows that it has them, and that the user may."""
+        (reply,) = await self._send(words)
+        return 0 if isinstance(reply, hiredis.ReplyError) and _ONLY_AS_PRIMARY in str(reply) else reply
+
+    async def _announcement(self, *, is_tls: bool) -> Announcement | None:
+        names = ("replica-announce-ip", "replica-announce-port", "tls-port" if is_tls else "port")
+        replies = await self._send(*(("CONFIG", "GET", name) for name in names))
+        if not all(isinstance(reply, list) and len(reply) == 2 for reply in replies):
+            return None
+        host, announced_port, own_port = ((value or b"").decode(errors="replace") for _, value in replies)
+        return Announcement(host, int(announced_port) or int(own_port))
