@@ -46,14 +46,21 @@ spec:
           for: 5m
           labels: { severity: page }
           annotations:
-            summary: "Writes would stop if the primary of Redis failed: sentinels or replicas are missing, or a node's password is refused"
+            summary: "Writes would stop if the primary of Redis failed: sentinels or eligible replicas are missing, or a node's password is refused"
             page: docs/operate/runbook.md#simpulnofailover
+        - alert: SimpulFailoverBlocked
+          expr: max(simpul_failover_blocked or last_over_time(simpul_failover_blocked[45s])) > 0
+          for: 1m
+          labels: { severity: page }
+          annotations:
+            summary: "The Redis group has no primary. Bring back the servers that `simpul status` names, or choose one with `simpul redis failover ADDRESS`"
+            page: docs/operate/runbook.md#simpulfailoverblocked
         - alert: SimpulReplicaSlow
           expr: max(avg_over_time(simpul_store_warning{kind="slow_replica"}[5m])) > 0.5
           for: 2m
           labels: { severity: ticket }
           annotations:
-            summary: "A Redis replica does not keep up: a failover to it may lose writes"
+            summary: "A Redis replica does not keep up, so it cannot take over without losing writes"
             page: docs/operate/runbook.md#simpulreplicaslow
         - alert: SimpulNoLeader
           expr: simpul_raft_has_leader == 0 or (max_over_time(simpul_raft_has_leader[45s]) == 0 and count_over_time(simpul_raft_has_leader[45s]) > 1)

@@ -16,6 +16,11 @@ RULES = yaml.safe_load((FOLDER / "alerts.yml").read_text())
 ALERTS = [rule for group in RULES["groups"] for rule in group["rules"]]
 
 
+def _labels(alert: str, topic: str) -> str:
+    """An alert that is not about a topic has an empty one."""
+    return f'{{alertname="{alert}",topic="{topic}"}}' if topic else f'{{alertname="{alert}"}}'
+
+
 def assert_alerts(
     folder: Path,
     series: dict[str, str],
@@ -36,7 +41,7 @@ def assert_alerts(
     for time, alerts in expected.items():
         firing = 'ALERTS{alertstate="firing"}'
         selected = f"count_over_time({firing}[1d])" if time.startswith("until ") else firing
-        samples = [{"labels": f'{{alertname="{alert}",topic="{topic}"}}', "value": 1} for alert, topic in alerts]
+        samples = [{"labels": _labels(alert, topic), "value": 1} for alert, topic in alerts]
         query = f"group by (alertname, topic) ({selected})"
         checks.append({"expr": query, "eval_time": time.removeprefix("until "), "exp_samples": samples})
     test = {

@@ -29,6 +29,7 @@ SIGNALS = {
     "SimpulRedisEvictsLocks": Signal('simpul_store_risk{risk="evicts_any_key"}'),
     "SimpulRedisMemoryHigh": Signal('simpul_store_warning{kind="memory"}'),
     "SimpulNoFailover": Signal('simpul_store_warning{kind="no_failover"}'),
+    "SimpulFailoverBlocked": Signal("simpul_failover_blocked"),
     "SimpulReplicaSlow": Signal('simpul_store_warning{kind="slow_replica"}'),
     "SimpulNoLeader": Signal("simpul_raft_has_leader", good=1, bad=0),
     "SimpulLocksHeldBack": Signal("simpul_quarantine_left_seconds"),

@@ -269,6 +269,7 @@ def test_a_restart_that_may_have_lost_nothing_has_an_alert_of_its_own(
     [
         ("SimpulRedisMemoryHigh", 'simpul_store_warning{kind="memory"}', {}),
         ("SimpulNoFailover", 'simpul_store_warning{kind="no_failover"}', {}),
+        ("SimpulFailoverBlocked", "simpul_failover_blocked", {}),
         ("SimpulReplicaSlow", 'simpul_store_warning{kind="slow_replica"}', {}),
         ("SimpulTopicWithoutWorker", 'simpul_topic_without_worker{topic="orders"}', {"topic": "orders"}),
         ("SimpulVoterUnreachable", 'simpul_voter_unreachable{peer="n3"}', {"peer": "n3"}),
