@@ -101,7 +101,7 @@ def _grant_commands(rules: Iterable[str], program: str = "redis-cli") -> str:
 def _set_user(rules: Iterable[str], program: str, user: str = "simpul") -> str:
     """A wrapped line for the shell."""
     lines = textwrap.wrap(f"{program} ACL SETUSER {user} {shlex.join(rules)}", 110, break_on_hyphens=False)
-    return "```sh not-run: tests/cluster/redis/test_redis_rights.py runs it\n" + " \\\n  ".join(lines) + "\n```\n"
+    return "```sh not-run: tests/cluster/redis runs it\n" + " \\\n  ".join(lines) + "\n```\n"
 
 
 def _access_page() -> str:

@@ -19,7 +19,17 @@ pytestmark = [
 ]
 
 PAGE = page("docs/reference/redis-user.md")
-CREATE, GRANT, GRANT_ON_CLUSTER, CREATE_ON_SENTINEL, GRANT_ON_SENTINEL, PRINT = (block.text for block in PAGE.blocks)
+(
+    CREATE,
+    GRANT,
+    KEYS_OF_GROUP,
+    GRANT_IN_GROUP,
+    CREATE_FOR_LINK,
+    GRANT_ON_CLUSTER,
+    CREATE_ON_SENTINEL,
+    GRANT_ON_SENTINEL,
+    PRINT,
+) = (block.text for block in PAGE.blocks if block.language == "sh")
 SAVE = {
     row["the server has"]: row["save the users with"] for row in table(PAGE.section("Keep the user after a restart"))
 }
@@ -56,10 +66,10 @@ def test_upgrade_of_the_user_keeps_its_password_and_added_rules(
     terminal: Terminal, tmp_path: Path, flavour: str, added: str
 ) -> None:
     with redis_server(tmp_path, flavour) as server:
-        run_on(server, terminal, CREATE + GRANT + GRANT_ON_CLUSTER)
+        run_on(server, terminal, CREATE + GRANT + KEYS_OF_GROUP + GRANT_IN_GROUP + CREATE_FOR_LINK + GRANT_ON_CLUSTER)
         ask(server, "ACL", "SETUSER", "simpul", *added.split())
         expected = rules_of(server)
-        for grant in (GRANT, GRANT_ON_CLUSTER):
+        for grant in (GRANT, GRANT_IN_GROUP, GRANT_ON_CLUSTER):
             ask(server, "ACL", "SETUSER", "simpul", "-xadd")
             run_on(server, terminal, grant)
             assert rules_of(server) == expected
