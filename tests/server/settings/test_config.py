@@ -188,6 +188,11 @@ def test_a_minimum_of_replicas_needs_answers_that_wait_for_them() -> None:
         load({"SIMPUL_DURABILITY": "primary", "SIMPUL_IN_SYNC_MIN": "1"})
 
 
+def test_group_refuses_responses_that_wait_for_no_replica() -> None:
+    with pytest.raises(ConfigError, match=r"SIMPUL_DURABILITY=primary .* group"):
+        load({"SIMPUL_DURABILITY": "primary", "REDIS_URL": "redis+group://a,b,c"})
+
+
 @pytest.mark.parametrize(("members", "majority"), [(1, 1), (3, 2), (5, 3)])
 def test_only_the_majority_is_a_quorum(members: int, majority: int) -> None:
     peers = ",".join(f"http://n{number}" for number in range(members))

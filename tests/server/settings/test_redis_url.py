@@ -19,6 +19,8 @@ from simpul_server.settings.redis_url import Topology, join, parse, split, witho
         ("rediss+sentinel://u:p@a:1/x", Topology.SENTINEL, ("a:1",), "x"),
         ("redis+cluster://a:1,b,[::1]:3", Topology.CLUSTER, ("a:1", "b:6379", "[::1]:3"), ""),
         ("rediss+cluster://u:p@a:1/", Topology.CLUSTER, ("a:1",), ""),
+        ("redis+group://a:1,B,[::1]:3,a:1,", Topology.GROUP, ("a:1", "b:6379", "[::1]:3"), ""),
+        ("valkeys+group://u:p@a,b/2", Topology.GROUP, ("a:6379", "b:6379"), ""),
     ],
 )
 def test_a_url_names_a_topology_and_where_to_begin(
@@ -65,6 +67,7 @@ def test_a_url_names_a_topology_and_where_to_begin(
         ("redis+sentinel://a:1/orders?db=x", "db is not a number"),
         ("redis+sentinel://a:0/orders", "'a:0' is not host:port"),
         ("redis+sentinel://a:one/orders", "'a:***' is not host:port"),
+        ("redis+group://a,b,c/simpul", "a group has no service name"),
         ("redis+cluster://", "names no host"),
         ("redis+cluster://user:pw@", "names no host"),
         ("redis+cluster://a:1/2", "one database"),

@@ -55,7 +55,7 @@ class ServerConnection:
             address=address, in_flight_max=100, timeout_s=TIMEOUT_S, on_lost=lambda _: self.is_lost.set()
         )
 
-    async def open(self, client_name: str, timeout_s: float = TIMEOUT_S) -> None:
+    async def open(self, client_name: str, timeout_s: float) -> None:
         self._line = await dial(self._server, client_name=client_name, timeout_s=timeout_s)
         self._multiplexer.attach(self._line.detach())
 
@@ -140,7 +140,7 @@ class RoleConnection(ServerConnection):
         self, confirm_leadership: Callable[[], Awaitable[None]], own_names: Callable[[], Collection[str]]
     ) -> None:
         """Opens the connection. `own_names` are this leader's open ones, because a server may have two addresses."""
-        await self.open(self.name)
+        await self.open(self.name, TIMEOUT_S)
         await self._call("CLIENT SETNAME", self.name)  # `dial` ignores a refusal, and prefers a name in the URL
         await self.check_permissions()
         own_id = await self._call("CLIENT ID")

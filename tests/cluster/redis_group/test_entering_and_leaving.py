@@ -1,0 +1,117 @@
+"""A cluster enters and leaves a replication group in a planned stop, and nodes with a wrong URL do no harm."""
+
+from contextlib import ExitStack
+
+from tests.cluster.redis_group.status import acquire, message_ids, publish, require_held, wait_for_text
+from tests.harness.nodes.raft_cluster import ended, leader_of, others
+from tests.harness.nodes.releases import COMMITS, Release
+from tests.harness.redis.replication_group import PATIENT
+from tests.harness.support import ROOT, cluster, founders, running, wait_until, wait_until_serving
+
+
+def restart_with(nodes, redis_url):
+    for node in nodes:
+        node.stop()
+    for node in nodes:
+        node.env["REDIS_URL"] = redis_url
+        node.spawn()
+    for node in nodes:
+        node.wait_for("/livez")
+
+
+def test_cluster_enters_and_leaves_a_group_with_its_messages_and_locks(tmp_path, group):
+    first, *_ = group.servers
+    first.kept_client().replicaof("NO", "ONE")
+    with cluster(tmp_path, first.url, **PATIENT) as nodes, ExitStack() as sentinel:
+        node, last = nodes[0], nodes[-1]
+        publish(node, "before")
+        hold = acquire(node)
+        sentinel.enter_context(sentinel.enter_context(first.client()).pubsub()).subscribe("__sentinel__:hello")
+
+        last.stop()
+        restart_with(nodes[:-1], group.url)
+        wait_for_text(node, "wrong", "Start n3 with it")
+        last.env["REDIS_URL"] = group.url
+        last.start(ready=False)
+        wait_for_text(node, "wrong", "sentinel")
+        forced = node.post("/cluster/fail-over", {"address": first.address, "accept_loss": True})
+        assert forced.json["code"] == "failover_refused"
+        sentinel.close()
+
+        assert group.wait_until_in_sync(node)[0] is first
+        wait_for_text(node, "early_warnings", "--replicaof 127.0.0.1 0")
+        node.ok("/cluster/fail-over")
+        second, *_ = group.wait_until_in_sync(node)
+        assert "--replicaof" not in str(node.get("/cluster").json["early_warnings"])
+        publish(node, "inside")
+
+        restart_with(nodes, second.url)
+        publish(node, "after")
+        assert message_ids(node) == ["before", "inside", "after"]
+        require_held(node, hold)
+        status = node.get("/cluster").json
+        assert (status["data_losses"], "redis_group" in status) == ([], False)
+
+
+def test_node_whose_url_names_no_group_refuses_requests_and_hands_over_its_leadership(tmp_path, group):
+    with cluster(tmp_path, group.url, **PATIENT) as nodes:
+        primary, *_ = group.wait_until_in_sync(nodes[0])
+        wrong, right, third = nodes
+        restart_with([wrong], primary.url)
+        wait_for_text(wrong, "wrong", "this node's REDIS_URL names none")
+        assert wrong.post("/queue/publish", {"topic": "t", "data": 1}).status == 503
+
+        third.stop()
+        right.stop()
+        right.env["SIMPUL_ELECTION_MS"] = "60000"  # so only the node with the wrong URL can be elected
+        right.start(ready=False)
+        wait_until(lambda: leader_of(others(nodes, third)) is right, "the leadership to be handed over")
+        primary.kill()
+        publish(right, "after")
+        assert "no longer manage" not in wrong.log.read_text()
+
+
+def test_first_start_refuses_servers_with_data_of_their_own(tmp_path, group):
+    for server in group.servers[:2]:
+        client = server.kept_client()
+        client.replicaof("NO", "ONE")
+        client.set("theirs", server.address)
+        client.replicaof("127.0.0.1", 0)
+    (node,) = founders(tmp_path, group.url, 1, **PATIENT)
+    node.start(ready=False)
+    try:
+        wait_for_text(node, "wrong", "several servers have data of their own")
+        assert [server.info()["master_port"] for server in group.servers] == [0, 0, 0]
+    finally:
+        node.stop()
+
+
+def test_cluster_without_a_group_goes_back_to_0_17_0_after_a_snapshot(tmp_path, group):
+    primary, replica, _ = group.servers
+    primary.kept_client().replicaof("NO", "ONE")
+    replica.kept_client().replicaof("127.0.0.1", primary.port)
+    earlier = Release(COMMITS["0.17.0"], tmp_path)
+    with running([earlier.install(node) for node in founders(tmp_path, primary.url, 1, **PATIENT)]) as (node,):
+        node.stop()
+        del node.command
+        node.install(ROOT)
+        node.start()
+        publish(node, "kept")
+        wait_for_text(node, "redis", f"'in_sync': ['{replica.address}']")
+        assert node.post("/cluster/fail-over", {}).json["code"] == "failover_refused"
+        for _ in range(17):
+            node.ok("/cluster/settings", name="snapshot_entries", value=16)
+        wait_until(lambda: node.get("/raft/state").json["snapshot_index"], "a snapshot")
+        assert primary.kept_client().keys("simpul:group-*") == primary.kept_client().keys("*:rounds") == []
+        node.stop()
+        wait_until_serving(earlier.install(node).start())
+        assert message_ids(node) == ["kept"]
+
+
+def test_0_17_0_refuses_the_folder_of_a_cluster_that_has_used_a_group(tmp_path, group, node):
+    primary, *_ = group.wait_until_in_sync(node)
+    node.stop()
+    node.env["REDIS_URL"] = primary.url
+    Release(COMMITS["0.17.0"], tmp_path).install(node).spawn()
+    assert ended(node) != 0
+    assert "it has log version 7, and this release reads up to 6" in node.log.read_text()

@@ -1,0 +1,127 @@
+"""The leader replaces the primary of a replication group, and nothing is lost."""
+
+import pytest
+
+from tests.cluster.redis_group.status import (
+    acquire,
+    message_ids,
+    move_volume_aside,
+    publish,
+    require_held,
+    wait_for_state,
+    wait_for_text,
+)
+from tests.harness.clients.traffic import consume_all, load
+from tests.harness.nodes.raft_cluster import kill, leader_of, others
+from tests.harness.redis.replication_group import PATIENT, server_states
+from tests.harness.support import cluster, wait_until
+
+
+def test_group_keeps_publishes_and_locks_when_primary_and_leader_die_together(tmp_path, group):
+    with cluster(tmp_path, group.url, **PATIENT) as nodes:
+        primary, *_ = group.wait_until_in_sync(nodes[0])
+        leader = leader_of(nodes)
+        survivor, _ = others(nodes, leader)
+        hold = acquire(survivor)
+        with load(survivor, "numbers", callers=1) as publisher:
+            wait_until(lambda: publisher.statuses[200] > 20, "some publishes")
+            kill(leader)
+            primary.kill()
+            publish(survivor, "after")
+        acknowledged = {number for number, status in publisher.published.items() if status == 200}
+        assert acknowledged <= set(consume_all(survivor, "numbers"))
+        require_held(survivor, hold)
+        assert survivor.get("/cluster").json["data_losses"] == []
+
+
+def test_frozen_primary_is_replaced_and_rejoins_as_a_replica(tmp_path, group):
+    with cluster(tmp_path, group.url, 1, SIMPUL_FAILOVER_MS="3000") as (node,):
+        publish(node, "before")
+        primary, *_ = group.wait_until_in_sync(node)
+        primary.pause()
+        wait_until(lambda: "primary" in server_states(node).values(), "another primary")
+        publish(node, "after")
+        primary.resume()
+        assert group.wait_until_in_sync(node)[0] is not primary
+        assert message_ids(node) == ["before", "after"]
+
+
+def test_primary_that_restarts_empty_without_a_leader_empties_no_replica(group, node):
+    publish(node, "kept")
+    primary, *_ = group.wait_until_in_sync(node)
+    node.stop()
+    primary.kill()
+    move_volume_aside(primary)
+    primary.start()
+    node.start()
+    assert message_ids(node) == ["kept"]
+    assert group.wait_until_in_sync(node)[0] is not primary
+
+
+def test_replica_that_left_the_set_is_not_promoted_although_it_responds_first(group, node):
+    primary, in_sync, lagging = group.wait_until_in_sync(node)
+    lagging.pause()
+    publish(node, "without the lagging replica")
+    in_sync.pause()
+    wait_until(lambda: f"{in_sync.address} cannot be used" in node.log.read_text(), "the leader to miss it")
+    primary.kill()
+    lagging.resume()
+    wait_for_text(node, "wrong", f"Bring back {', '.join(sorted((primary.address, in_sync.address)))}")
+    assert lagging.info()["role"] == "slave"
+    in_sync.resume()
+    assert message_ids(node) == ["without the lagging replica"]
+
+
+def test_replica_with_priority_0_is_promoted_only_by_name(group, node):
+    primary, *replicas = group.wait_until_in_sync(node)
+    for replica in replicas:
+        replica.kept_client().config_set("replica-priority", 0)
+    publish(node, "kept")
+    primary.kill()
+    shown = wait_for_text(node, "wrong", "replica-priority 0")
+    (named,) = (replica for replica in replicas if f"simpul redis failover {replica.address}" in shown)
+    assert node.ok("/cluster/fail-over", address=named.address)["address"] == named.address
+    assert message_ids(node) == ["kept"]
+
+
+def test_repeated_failover_request_switches_once(group, node):
+    primary, *_ = group.wait_until_in_sync(node)
+    chosen = node.ok("/cluster/fail-over", request_id="x" * 512)["address"]
+    assert group.wait_until_in_sync(node)[0].address == chosen != primary.address
+    assert node.ok("/cluster/fail-over", request_id="x" * 512)["address"] == chosen
+    assert group.wait_until_in_sync(node)[0].address == chosen
+    reused = node.post("/cluster/fail-over", {"address": primary.address, "request_id": "x" * 512})
+    assert reused.json["code"] == "request_id_reused"
+
+    refusals = [
+        ({"address": "127.0.0.1:1"}, "failover_refused"),
+        ({"address": "not an address:"}, "failover_refused"),
+        ({"address": "a:b"}, "field_invalid"),
+        ({"accept_loss": True}, "field_invalid"),
+    ]
+    assert [(body, node.post("/cluster/fail-over", body).json["code"]) for body, _ in refusals] == refusals
+
+
+@pytest.mark.parametrize("kind", ["started as a primary", "another program's", "another cluster's"])
+def test_server_that_is_not_the_groups_is_left_alone(group, node, kind):
+    *_, server = group.wait_until_in_sync(node)
+    server.kill()
+    move_volume_aside(server)
+    start_option, server.start_option = server.start_option, ()
+    server.start()
+    if kind != "started as a primary":
+        server.kept_client().set("simpul:group-owner" if kind == "another cluster's" else "theirs", "other")
+        server.kill()
+        server.start_option = start_option
+        server.start()
+    reason = {
+        "started as a primary": "--replicaof 127.0.0.1 0",
+        "another program's": "not this cluster's",
+        "another cluster's": "belongs to the cluster other",
+    }[kind]
+    wait_for_state(node, server, "unused")
+    wait_for_text(node, "early_warnings", reason)
+    node.ok("/cluster/fail-over")  # every other server gets a new role
+    publish(node, "after")
+    assert server_states(node)[server.address] == "unused"
+    assert server.kept_client().dbsize() == (kind != "started as a primary")
