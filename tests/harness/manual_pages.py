@@ -9,7 +9,14 @@ from tests.harness.support import ROOT
 
 NOT_RUN = "not-run:"
 
-_BESIDE_THE_CODE = ("README.md", "CONTRIBUTING.md", "lua/README.md", "loadtest/README.md", "tests/README.md")
+_BESIDE_THE_CODE = (
+    "README.md",
+    "CONTRIBUTING.md",
+    "lua/README.md",
+    "loadtest/README.md",
+    "tests/README.md",
+    "tests/chaos/README.md",
+)
 _FENCE = re.compile(r"^( *)```([^\n`]*)\n(.*?)^\1```$", re.DOTALL | re.MULTILINE)
 _HEADING = re.compile(r"^#{1,6} +(.+)$", re.MULTILINE)
 _LINK = re.compile(r"(?<!!)\[[^\]]*\]\(([^)\s]+)\)")

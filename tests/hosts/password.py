@@ -1,4 +1,4 @@
-"""The manual's steps that change the password of Redis, with its additions for the hosts of `simpul init`."""
+"""The manual's steps that change the password of Redis, on the hosts of `simpul init`."""
 
 import re
 
@@ -7,8 +7,9 @@ from tests.hosts.site import Site, blocks
 
 REDIS_PORT, SENTINEL_PORT = 6379, 26379
 _CONF = "/var/lib/simpul-redis/redis.conf"
-_DEFINE_SERVER = blocks("redis.md", "Change a setting")[0]
-ADD_NEW, REMOVE_OLD, PRINT_USER, PRINT_ACL_FILE, REMOVE_OLD_FROM_SENTINEL = blocks("redis.md", "Change the password")
+_DEFINE_SERVER = blocks("redis-settings.md", "Change a setting")[0]
+_STEPS = blocks("redis-settings.md", "Change the password")
+ADD_NEW, SET_MASTERAUTH, REMOVE_OLD, PRINT_USER, PRINT_ACL_FILE, REMOVE_OLD_FROM_SENTINEL = _STEPS
 
 
 def current_password(host: Container) -> str:
@@ -35,7 +36,7 @@ def change_password(site: Site, new: str) -> None:
             run(host, port, old, ADD_NEW)
 
     for host in site.hosts:
-        run(host, REDIS_PORT, old, f'server CONFIG SET masterauth "$NEW"; echo "masterauth $NEW" >> {_CONF}')
+        run(host, REDIS_PORT, old, f'{SET_MASTERAUTH}echo "masterauth $NEW" >> {_CONF}')
         run(host, SENTINEL_PORT, old, 'server SENTINEL SET simpul auth-pass "$NEW"')
         run(host, SENTINEL_PORT, old, 'server SENTINEL CONFIG SET sentinel-pass "$NEW"')
         host.run(f"sed -i s/{old}/{new}/g /etc/simpul/node.env /usr/local/bin/simpul-redis-cli")

@@ -35,7 +35,7 @@ class Scenario(NamedTuple):
     steps: list[Step]
     setup: Setup = Setup()
     known_loss: str = ""
-    """One of the losses that docs/failures.md admits. The run must show it, and keep the writes before and after it."""
+    """One of the losses that the manual admits. The run must show it, and keep the writes before and after it."""
     fails_no_request: bool = False
     """Whether even a client that never retries must see no error."""
     serves_before_repair: bool = False

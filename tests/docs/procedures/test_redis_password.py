@@ -19,22 +19,23 @@ from tests.harness.support import DEADLINE_S, FLAVOURS, wait_until
 pytestmark = [pytest.mark.slow, pytest.mark.needs_server(FLAVOUR)]
 
 NEW = "new-password"
-ADD_NEW = block("redis.md", 'SETUSER default ">$NEW"')
-REMOVE_OLD = block("redis.md", "CONFIG SET requirepass")
-REMOVE_OLD_FROM_SENTINEL = block("redis.md", "SENTINEL FLUSHCONFIG")
-PRINT_USER = block("redis.md", "ACL LIST")
-PRINT_ACL_FILE = block("redis.md", "CONFIG GET aclfile")
+ADD_NEW = block("redis-settings.md", 'SETUSER default ">$NEW"')
+SET_MASTERAUTH = block("redis-settings.md", "CONFIG SET masterauth")
+REMOVE_OLD = block("redis-settings.md", "CONFIG SET requirepass")
+REMOVE_OLD_FROM_SENTINEL = block("redis-settings.md", "SENTINEL FLUSHCONFIG")
+PRINT_USER = block("redis-settings.md", "ACL LIST")
+PRINT_ACL_FILE = block("redis-settings.md", "CONFIG GET aclfile")
 NO_TLS = {name: None for name in NO_TLS_OR_PASSWORD if name.startswith("tls-")}
 
 
 def run_on(server: ConfiguredServer, terminal: Terminal, commands: str, password: str) -> str:
-    definition = block("redis.md", "server() {").replace("10.0.0.1 -p 6379", f"{server.host} -p {server.port}")
+    definition = block("redis-settings.md", "server() {").replace("10.0.0.1 -p 6379", f"{server.host} -p {server.port}")
     login = {"REDISCLI_AUTH": password} if password else {}
     return terminal.succeed(definition + commands, NEW=NEW, **login).output
 
 
 def edit_configuration(server: ConfiguredServer, terminal: Terminal) -> None:
-    """Step 4, with the `masterauth` of step 2."""
+    """Step 6, with the `masterauth` of step 3."""
     user = run_on(server, terminal, PRINT_USER, NEW)
     _, *acl_file = run_on(server, terminal, PRINT_ACL_FILE, NEW).split()
     for setting in ("requirepass", "masterauth"):
@@ -182,7 +183,7 @@ def test_password_change_after_a_sentinel_failover_survives_restarts_and_the_nex
             assert accepted_passwords(server, old, NEW) == [old, NEW]
             use_password(server, NEW)
         for server in (first, second):
-            ask(server, "CONFIG", "SET", "masterauth", NEW)
+            run_on(server, terminal, SET_MASTERAUTH, old)
         for sentinel in site.sentinels:
             ask(sentinel, "SENTINEL", "SET", SERVICE, "auth-pass", NEW)
             ask(sentinel, "SENTINEL", "CONFIG", "SET", "sentinel-pass", NEW)

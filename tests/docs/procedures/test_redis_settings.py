@@ -28,8 +28,8 @@ def at(server: RedisServer, text: str, port: int = 6379) -> str:
 
 def follow(terminal: Terminal, server: ConfiguredServer, heading: str) -> None:
     """Runs the commands of a section, and then adds their settings to the server's configuration."""
-    manual = page("docs/operate/redis.md")
-    definition = block("redis.md", "server() {")
+    manual = page("docs/operate/redis-settings.md")
+    definition = block("redis-settings.md", "server() {")
     steps = [step.text for step in Page(manual.path, manual.section(heading)).blocks if step.text != definition]
     terminal.succeed("".join([at(server, definition), *steps]))
     with server.conf.open("a") as conf:

@@ -102,7 +102,9 @@ def test_init_names_the_files_of_redis_url_that_only_the_hosts_need(tmp_path: Pa
 
 def test_redis_settings_of_the_manual_are_those_that_init_writes(tmp_path: Path) -> None:
     _init(out := tmp_path / "cluster", *HOSTS)
-    (shown,) = (block.text for block in page("docs/operate/redis.md").blocks if "min-replicas-to-write" in block.text)
+    (shown,) = (
+        block.text for block in page("docs/operate/sentinel.md").blocks if "min-replicas-to-write" in block.text
+    )
     assert set(shown.splitlines()) <= set((out / "n1/redis.conf").read_text().splitlines())
 
 

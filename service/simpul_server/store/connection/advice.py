@@ -7,7 +7,7 @@ and the cost to those programs, and links to a procedure that survives a restart
 _REWRITE_ENDED = (
     "`INFO persistence` shows `aof_rewrite_in_progress:0`, `aof_rewrite_scheduled:0` and `aof_last_bgrewrite_status:ok`"
 )
-_APPENDONLY_PAGE = "docs/operate/redis.md#turn-on-the-append-only-file"
+_APPENDONLY_PAGE = "docs/operate/redis-settings.md#turn-on-the-append-only-file"
 
 ENABLE_AOF = (
     f"On every server, run `CONFIG SET appendonly yes`, wait until {_REWRITE_ENDED}, and only then put "
@@ -17,7 +17,7 @@ ENABLE_AOF = (
 AWAIT_FIRST_REWRITE = f"Do not restart Redis or edit its configuration until {_REWRITE_ENDED}. See {_APPENDONLY_PAGE}"
 FSYNC_ALWAYS = (
     "Set appendfsync always on every server. That slows all programs' writes, and Redis then exits on a full disk. "
-    "See docs/operate/redis.md#change-a-setting"
+    "See docs/operate/redis-settings.md#change-a-setting"
 )
 ENABLE_WAITAOF = (
     "Use Redis 7.2 or later, grant +waitaof on every server, and restart the nodes one at a time. If the append-only "
@@ -28,14 +28,14 @@ ALLOW_WAIT = (
     "See docs/reference/redis-user.md"
 )
 STOP_EVICTION = (
-    "Set maxmemory-policy noeviction on every server: see docs/operate/redis.md#turn-off-eviction. A full Redis then "
-    "refuses the writes of other programs too, and still refuses publishes. If another program uses it as a cache, "
-    "move Simpul instead: see docs/operate/shared-redis.md#move-to-a-redis-of-its-own"
+    "Set maxmemory-policy noeviction on every server: see docs/operate/redis-settings.md#turn-off-eviction. "
+    "A full Redis then refuses the writes of other programs too, and still refuses publishes. If another program uses "
+    "it as a cache, move Simpul instead: see docs/operate/shared-redis.md#move-to-a-redis-of-its-own"
 )
 SET_MAXMEMORY = (
     "Set it above current use on every server, with room to grow: the limit applies to other programs too. "
-    "See docs/operate/redis.md#set-a-memory-limit"
+    "See docs/operate/redis-settings.md#set-a-memory-limit"
 )
 RAISE_REPLICA_MEMORY = (
-    "Set the same maxmemory on every server, above current use. See docs/operate/redis.md#set-a-memory-limit"
+    "Set the same maxmemory on every server, above current use. See docs/operate/redis-settings.md#set-a-memory-limit"
 )

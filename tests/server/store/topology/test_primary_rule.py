@@ -68,7 +68,7 @@ LOSSES = {
     "the address moves late to an unreachable replica": _promotes_an_unreachable_replica_early,
     "a replica outside the set is promoted": _promotes_a_replica_outside_the_set,
 }
-"""The rows of the table in docs/failures.md that this model can show. No condition reads the node's new choice."""
+"""The losses in docs/operate/one-address.md that this model can show. No condition reads the node's new choice."""
 
 
 def stated_losses(step: Transition) -> set[str]:
