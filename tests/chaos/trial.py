@@ -31,6 +31,8 @@ SLOW_MOST_S = 15.0
 """How much longer."""
 JOBS_MS = (1000, 1000, 1000, 3000)
 """Leases of long pieces of work, where the nemesis does not say."""
+GROUP_PAUSE_FACTOR = 4.0
+"""The faults of a group last many times longer than the others, so its clients work at a slower pace."""
 
 
 @dataclass(frozen=True)
@@ -70,6 +72,8 @@ async def _record(nemesis: Nemesis, seed: int, made: World) -> Trial:
     rng = random.Random(f"{seed}-{nemesis.name}")
     leases_ms = nemesis.job_ms or rng.choice(JOBS_MS), nemesis.watchdog_ms
     context = RunContext(recorder, made.addresses, seed, not nemesis.loses, *leases_ms)
+    if made.group:
+        context.pause_factor = GROUP_PAUSE_FACTOR
     fault = asyncio.create_task(_strike(nemesis, made, recorder, rng))
     await run_workload(context, fault)
     began_ms, ended_ms = await fault
