@@ -34,6 +34,8 @@ log = logging.getLogger("simpul.decisions")
 CATCH_UP_S = 0.2
 """How long the chosen replica may take to receive the rest of the old primary's stream."""
 _CATCH_UP_POLL_S = 0.005
+_QUIET_S = 0.02
+"""How long the old primary's stream must rest before it counts as ended."""
 _ROLE_STEPS = 4
 """See core/roles.py."""
 
@@ -206,6 +208,7 @@ class Failover:
 
     async def assign_roles(self) -> None:
         """Takes the steps of `roles.next_changes`, as far as the servers respond."""
+        await self._let_old_primary_drain()
         for _ in range(_ROLE_STEPS):
             changes = roles.next_changes(self.watch.observed.views, self._state)
             if not changes or not self._is_in_term():
@@ -215,6 +218,24 @@ class Failover:
                 await self._let_chosen_catch_up()
             else:
                 self._group.follow_again()
+
+    async def _let_old_primary_drain(self) -> None:
+        """Nodes write to the old primary until they learn of the choice. A demoted server drops what it has not sent
+        to its replicas yet. It would then be ahead of the new primary, and need a full copy."""
+        until_s, earlier_offset = steady_s() + CATCH_UP_S, None
+        while (offset := self._offset_of_old_primary()) not in (None, earlier_offset) and steady_s() < until_s:
+            earlier_offset = offset
+            await asyncio.sleep(_QUIET_S)
+            await self.watch.refresh()
+
+    def _offset_of_old_primary(self) -> int | None:
+        """None unless the chosen server still receives the stream of a primary that responds."""
+        views = self.watch.observed.views
+        chosen = roles.chosen_view(views, self._state)
+        if chosen is None or not chosen.is_linked:
+            return None
+        sources = (view for view in views if view.is_primary and view.replication_id == chosen.replication_id)
+        return next((view.offset for view in sources), None)
 
     async def _let_chosen_catch_up(self) -> None:
         """The rest of the stream is not acknowledged. But a server that is ahead of the new primary would need a full
