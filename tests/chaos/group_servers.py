@@ -1,5 +1,7 @@
 """The replication group of a run: the variants of its set-up, and the steps that its nemeses share."""
 
+import re
+import shlex
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
@@ -7,6 +9,7 @@ from typing import NamedTuple
 
 from simpul_server.tls import private_authority
 from tests.chaos.faulty_redis import FillableDisk
+from tests.harness.manual_pages import page
 from tests.harness.redis.replication_group import GroupMember, ReplicationGroup
 from tests.harness.support import DEFAULT_FLAVOUR, free_port, server_binaries
 
@@ -74,7 +77,11 @@ class FaultyMember(FillableDisk, GroupMember):
 
 
 def _user_rules() -> list[str]:
-    return ["on", f">{_PASSWORD}", "~*", "&*", "+@all"]
+    """Those of the commands that the manual gives for a group."""
+    manual = page("docs/reference/redis-user.md")
+    text = manual.section("Create the user") + manual.section("A replication group")
+    commands = re.findall(f"^redis-cli ACL SETUSER {_USER} (.+)$", text.replace("\\\n", ""), re.MULTILINE)
+    return shlex.split(" ".join(commands))
 
 
 class FaultyGroup(ReplicationGroup):
