@@ -112,7 +112,7 @@ class GroupControl(background.Daemon, work="failing Redis over"):
                 if address not in ("", chosen):
                     raise RequestIdReused(request_id=request_id)
                 return chosen
-            await failover.watch.refresh()
+            await failover.watch.refresh_patiently()
             state = self._member.machine.state
             if state.group is None:
                 try:

@@ -19,6 +19,7 @@ from simpul_server.store.durability.replica_probe import is_caused_by
 from simpul_server.store.topology.group import Group
 from simpul_server.store.topology.group_connection import (
     CONNECTION_ERRORS,
+    TIMEOUT_S,
     CommandRefused,
     RoleConnection,
     describe_error,
@@ -113,6 +114,14 @@ class Watch:
             if server.request is None or server.request.done():
                 requests.append(self._start(address, self._read(address, server)))
         await _wait_briefly(requests)
+
+    async def refresh_patiently(self) -> None:
+        """The same, but waits longer for servers that have neither responded nor failed yet, as after an election."""
+        await self.refresh()
+        unknown = (server for server in self._servers.values() if server.view is None and server.error is None)
+        if requests := [server.request for server in unknown if server.request is not None]:
+            await asyncio.wait(requests, timeout=TIMEOUT_S)
+            await self.refresh()
 
     async def change_roles(self, changes: Collection[RoleChange]) -> None:
         """Call this with no `await` since the views were read. Each command then reaches the process that was judged,
