@@ -75,13 +75,16 @@ def _status_on_failure(node: NodeProcess) -> Iterator[None]:
 
 
 def switch(world: World, to: FaultyMember | None = None) -> FaultyMember:
-    """Orders a failover, and returns the chosen server. The order is repeated, because it can meet an election."""
+    """Orders a failover, and returns the chosen server.
+
+    The order is repeated if it meets an election, or a server that is too slow for the leader on a busy machine.
+    """
     node = working_node(world)
     order = {"address": to.address if to else "", "request_id": f"switch-{world.recorder.now_ms():.0f}"}
 
     def chosen() -> str:
         response = node.post("/cluster/fail-over", order)
-        assert response.status == 200 or response.status >= 500, response.json
+        assert response.status == 200 or response.status >= 500 or response.json["code"] == "failover_refused", response
         return response.json["address"] if response.status == 200 else ""
 
     return world.group.at(wait_until(chosen, "the switch to be committed"))
