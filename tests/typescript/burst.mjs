@@ -1,6 +1,7 @@
 // Workers that stop when no job is due. test_package.py runs this beside the installed package.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 
 import { currentJob, Reject } from "simpul";
 
@@ -110,6 +111,42 @@ for (const [fault, fail] of Object.entries(FAULTS)) {
     await assert.rejects(sp.runWorkers({ burst: true, timeoutMs: 0 }), { code: "not_a_node" });
   });
 }
+
+test("a burst counts an outage from the first failed attempt while other nodes hang", async (t) => {
+  shorten(t, "worker/burst", "OUTAGE_MS", 500);
+  shorten(t, "transport/transport", "CLEANUP_TIMEOUT_MS", 100);
+  const { open: beginOutage, opened: outage } = gate();
+  const { open: endOutage, opened: recovery } = gate();
+  const deliveries = [{ id: "a", receipt: "r", attempt: 1, message: { data: 1 } }];
+  let failingPort;
+  async function respond({ path, socket }) {
+    if (path !== "/queue/heartbeat") return [200, path === "/queue/consume" ? deliveries.pop() : { refused: [] }];
+    await outage;
+    failingPort ??= socket.localPort;
+    if (socket.localPort === failingPort) socket.destroy();
+    await recovery;
+    return [200, {}];
+  }
+  const startNode = async () => (await mockNode(t, respond, () => ({ ready: 1, settings: {} }))).address;
+  const { sp } = client(t, { urls: [await startNode(), await startNode()] });
+  let reads;
+  sp.topic("t").worker(async () => {
+    const { prototype } = internals("worker/burst").Burst;
+    const checks = t.mock.method(prototype, "maySkipReads").mock;
+    await until(() => checks.calls.some(({ result }) => result));
+    reads = t.mock.method(prototype, "readState", async () => {
+      await sleep(600);
+      endOutage();
+      throw internals("transport/retry-policy").noResponse("The read has timed out.", false, "");
+    }).mock;
+    beginOutage();
+    return NEVER;
+  });
+  const running = assert.rejects(sp.runWorkers({ burst: true, timeoutMs: 0 }), { code: "no_answer" });
+  await until(() => reads?.callCount() > 0);
+  await running;
+  assert.equal(reads.callCount(), 1);
+});
 
 test("a burst starts no job if the key lacks a scope for another topic", async (t) => {
   shorten(t, "worker/burst", "OUTAGE_MS", Infinity);
