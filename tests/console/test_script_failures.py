@@ -11,6 +11,7 @@ from playwright.sync_api import Page, expect
 from simpul.common.terminal_text import CONTROL, escaped
 
 from tests.console.helpers import add_dead_letters, confirm, open_page
+from tests.console.locators import stuck
 from tests.harness.support import DEADLINE_S, NodeProcess
 
 IMPORT_SCRIPT = """
@@ -75,6 +76,34 @@ def test_control_characters_are_escaped_as_on_the_command_line(page: Page, node:
     page.get_by_role("link", name="See one").click()
     expect(page.get_by_role("region", name="Traceback")).to_contain_text(escaped(error))
     expect(page.get_by_role("region", name="Data")).to_contain_text(r"\u001b[31mno file \u202efdp.exe")
+    assert_no_control_characters(page)
+
+
+def test_names_in_the_stuck_list_and_in_dialogs_are_escaped(page: Page, node: NodeProcess) -> None:
+    name, shown = "pay\u202eroll", r"pay\u202eroll"
+    headers = {"cleanup-of": name, "cleanup-name": name, "cleanup-cause": name}
+    messages = [{"id": f"{name}{number}", "data": 1, "key": name, "headers": headers} for number in range(2)]
+    node.ok("/queue/publish", topic=name, messages=messages)
+    receipt = node.ok("/queue/consume", topic=name)["receipt"]
+    node.ok("/queue/suspend", topic=name, receipt=receipt, name=name, kind="wait")
+    expect(stuck(page, f"The key {shown}")).to_contain_text(f"It waits for the signal “{shown}”.")
+    assert_no_control_characters(page)
+
+    open_page(page, "topics", name, "job", f"{name}0")
+    page.get_by_role("button", name="Cancel").click()
+    expect(page.get_by_role("dialog")).to_contain_text(f"This job is the cleanup “{shown}”")
+    assert_no_control_characters(page)
+    node.ok("/queue/delete", topic=name, force=True)
+
+
+def test_cache_keys_and_their_prefixes_are_escaped(page: Page, node: NodeProcess) -> None:
+    for key in ("pay\u202eroll:1", "pay\u202eroll:2", "user:1", "user:2"):
+        node.ok("/cache/put", key=key, value=1)
+    open_page(page, "caches")
+    page.get_by_label("Cache key").fill("pay\u202eroll:3")
+    page.get_by_role("button", name="Find").click()
+    expect(page.get_by_text(r"There is no value for pay\u202eroll:3.")).to_be_visible()
+    expect(page.get_by_role("button", name=r"pay\u202eroll: (2)")).to_be_visible()
     assert_no_control_characters(page)
 
 

@@ -2,6 +2,7 @@
 
 import { html, useEffect, useState } from "./vendor/htm-preact.js";
 import { get } from "./api.js";
+import { escaped } from "./escapes.js";
 import { Problem, Whole, count, lacksScope, plural } from "./parts.js";
 import { afterPause } from "./scan.js";
 
@@ -40,7 +41,7 @@ function KeyList({ prefix, onPrefix, onKey }) {
     <p class="quiet">${isRunning && "Searching Redis… "}Found ${plural(keys.length, "key")}${isDone ? "." : " so far; there may be more."}
       ${shown.length < keys.length && ` ${count(shown.length)} are shown.`}</p>
     <div class="actions prefixes">${longerPrefixes(prefix, keys).map(([longer, number]) => html`
-      <button onClick=${() => onPrefix(longer)}><code>${longer}</code> (${count(number)}${!isDone && "+"})</button>`)}</div>
+      <button onClick=${() => onPrefix(longer)}><code>${escaped(longer)}</code> (${count(number)}${!isDone && "+"})</button>`)}</div>
     <ul class="keys" aria-label="Listed keys">${shown.map((key) => html`
       <li key=${key}><button onClick=${() => onKey(key)}><code><${Whole}>${key}<//></code></button></li>`)}</ul>
     ${hasMore && html`<button disabled=${isRunning} onClick=${showMore}>Show more</button>`}</div>`;

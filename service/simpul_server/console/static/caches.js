@@ -3,6 +3,7 @@
 import { html, useRef, useState } from "./vendor/htm-preact.js";
 import { getMetrics, post } from "./api.js";
 import { CacheKeys } from "./cache-keys.js";
+import { escaped } from "./escapes.js";
 import { Action, Json, Problem, count, lacksScope, plural, useLive } from "./parts.js";
 
 // The node renders all its metrics for each request.
@@ -37,7 +38,7 @@ function Value({ cacheKey, found, onDone }) {
     await post("/cache/invalidate", { key: cacheKey });
     return "It is removed from all nodes.";
   };
-  if (!found.found) return html`<p role="status">There is no value for ${cacheKey}.</p>`;
+  if (!found.found) return html`<p role="status">There is no value for ${escaped(cacheKey)}.</p>`;
   return html`<section class="found" role="status"><${Json} value=${found} />
     <${Action} label="Invalidate" danger question=${`Remove ${cacheKey} from all nodes?`} run=${remove} onDone=${onDone} /></section>`;
 }

@@ -2,6 +2,7 @@
 
 import { html } from "./vendor/htm-preact.js";
 import { post } from "./api.js";
+import { escaped } from "./escapes.js";
 import { withHints } from "./hints.js";
 import { Action, Problem, plural, useLive } from "./parts.js";
 import { childCount, isOpen } from "./waits.js";
@@ -21,7 +22,7 @@ function effectsOf({ state, journal: { steps = [], cleanups = [] } = {}, message
   const effects = [
     state === "inflight" && "Its worker is asked to stop. If the job finishes first, it is done, and the cancel has no effect.",
     groups.length > 0 && `The unfinished children of ${listed(groups, ", ")} are cancelled too, and any cleanups that they hold start.`,
-    held.length > 0 && html`<strong>This starts ${plural(held.length, "cleanup")} of this job: ${listed(held.toReversed(), ", then ")}.</strong>`,
+    held.length > 0 && html`<strong>This starts ${plural(held.length, "cleanup")} of this job: ${escaped(listed(held.toReversed(), ", then "))}.</strong>`,
     headers["parent-id"] && `Its parent ${headers["parent-id"]} gets a failed child. If the parent then fails, its cleanups start.`,
     headers["cleanup-of"] && `This job is the cleanup “${headers["cleanup-name"]}” of ${headers["cleanup-of"]}. Without it, that work is not undone.`,
   ];
@@ -33,7 +34,7 @@ function Effects({ about, id }) {
   const { value: job, error } = useLive(() => post("/queue/find", { ...about, id }), []);
   if (error) return html`<${Problem} error=${error} />`;
   if (!job) return html`<p class="quiet">Checking for cleanups and children…</p>`;
-  return effectsOf(job).map((effect) => html`<p>${effect}</p>`);
+  return effectsOf(job).map((effect) => html`<p>${escaped(effect)}</p>`);
 }
 
 export function Cancel({ about, id, onDone }) {

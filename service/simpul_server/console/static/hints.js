@@ -1,6 +1,7 @@
 // What a response says about the messages that its request has not reached, with links to them.
 
 import { html } from "./vendor/htm-preact.js";
+import { escaped } from "./escapes.js";
 import { JobLink, TopicLink } from "./parts.js";
 
 const LINKS_MAX = 10;
@@ -15,9 +16,9 @@ function linksOf(about, { subscriptions = [], dead_letter_topic: topic, moved_id
 }
 
 export function Hints({ about, response: { elsewhere, warning } = {} }) {
-  return html`${warning && html`<div class="notice">${warning}</div>`}
-    ${elsewhere && html`<div class="notice">${elsewhere.detail}${linksOf(about, elsewhere).map((link) => html`<p>${link}</p>`)}</div>`}`;
+  return html`${warning && html`<div class="notice">${escaped(warning)}</div>`}
+    ${elsewhere && html`<div class="notice">${escaped(elsewhere.detail)}${linksOf(about, elsewhere).map((link) => html`<p>${link}</p>`)}</div>`}`;
 }
 
 /** The outcome of an action, followed by the hints of its response. */
-export const withHints = (outcome, about, response) => html`${outcome}<${Hints} about=${about} response=${response} />`;
+export const withHints = (outcome, about, response) => html`${escaped(outcome)}<${Hints} about=${about} response=${response} />`;

@@ -76,7 +76,7 @@ function Facts({ about, job }) {
   const facts = [
     ["Call", call && code(call)],
     ["Parent", parent.topic && headers["parent-id"] && html`<${JobLink} topic=${parent} id=${headers["parent-id"]} />`],
-    ["Cleanup of", headers["cleanup-of"] && html`<${JobLink} topic=${originOf(about, job)} id=${headers["cleanup-of"]} /> (${headers["cleanup-cause"]})`],
+    ["Cleanup of", headers["cleanup-of"] && html`<${JobLink} topic=${originOf(about, job)} id=${headers["cleanup-of"]} /> (${escaped(headers["cleanup-cause"])})`],
     ["Awaited job", job.awaits && html`<${JobLink} topic=${job.awaits.topic === about.topic ? about : { topic: job.awaits.topic }} id=${job.awaits.id} /> must end before this family goes on. Cancel it if it never will.`],
     ["Published", moment(ts * 1000)],
     ["Duration", job.journal && `${preciseDuration(toMs - fromMs)}, including all waits and attempts`],

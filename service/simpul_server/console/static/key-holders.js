@@ -2,6 +2,7 @@
 
 import { html } from "./vendor/htm-preact.js";
 import { post } from "./api.js";
+import { escaped } from "./escapes.js";
 import { describe } from "./messages.js";
 import { JobLink, Link, Whole, duration, pathOf, plural } from "./parts.js";
 import { waitsOf } from "./waits.js";
@@ -31,6 +32,6 @@ export async function findKeyHolders(about, key, slots) {
 
 export function KeyHolders({ topic, orderingKey, holders }) {
   return html`<p>The key <strong><${Whole}>${orderingKey}<//></strong> has ${plural(topic.settings.key_concurrency, "slot")}.
-      ${holders.map(({ id, wait }) => html`<br /><${JobLink} topic=${topic} id=${id} /> holds a slot. ${wait}`)}</p>
+      ${holders.map(({ id, wait }) => html`<br /><${JobLink} topic=${topic} id=${id} /> holds a slot. ${escaped(wait)}`)}</p>
     <p>With the setting <code>key_hold=while_running</code>, <${Link} to=${pathOf(topic, "delayed")}>delayed jobs<//> free their slots, and later jobs of their key pass them.</p>`;
 }

@@ -125,7 +125,7 @@ export const lacksScope = (error) => error?.code === "scope_missing";
 const COMMAND = /`((?:[^`'"]|'[^']*'|"[^"]*")+)`/;
 
 /** What a node advises. Its commands keep their white space, so that they can be pasted into a shell. */
-export const Advice = ({ children: text }) => text.split(COMMAND).map((part, at) => (at % 2 ? html`<code class="command">${part}</code>` : part));
+export const Advice = ({ children: text }) => escaped(text).split(COMMAND).map((part, at) => (at % 2 ? html`<code class="command">${part}</code>` : part));
 
 /** An error, with the text that the node sent. */
 export function Problem({ error }) {
@@ -147,7 +147,7 @@ export const ACTIONS = html`<span class="visually-hidden">Actions</span>`;
  * to its place on the page. */
 export function Table({ label, columns, rows, none, idOf = (row) => row.id }) {
   if (!rows) return html`<p class="quiet">Loading…</p>`;
-  if (!rows.length) return html`<p class="quiet">${none}</p>`;
+  if (!rows.length) return html`<p class="quiet">${escaped(none)}</p>`;
   return html`<div class="scroll" tabindex="0" role="region" aria-label=${label}>
     <table>
       <thead><tr>${columns.map(([title, , isNumber]) => html`<th scope="col" class=${isNumber ? "number" : ""}>${title}</th>`)}</tr></thead>

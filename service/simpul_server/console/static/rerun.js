@@ -2,6 +2,7 @@
 
 import { html, useEffect, useState } from "./vendor/htm-preact.js";
 import { post } from "./api.js";
+import { escaped } from "./escapes.js";
 import { withHints } from "./hints.js";
 import { Action, Problem, Whole, count, plural } from "./parts.js";
 
@@ -12,7 +13,7 @@ const send = (request) => post("/queue/rerun", request);
 const isPossible = (outcome) => outcome && (!outcome.reason || outcome.reason === "has_signals");
 
 function SignalChoice({ name }) {
-  return html`<label>Signal “${name}”
+  return html`<label>Signal “${escaped(name)}”
     <select name=${SIGNAL_INPUT + name} required>
       <option value="">Choose…</option>
       <option value="keep">Keep: the new run receives it</option>
@@ -33,7 +34,7 @@ function Preview({ request, preview: { outcome, error }, onPreview }) {
   }, []);
   if (error) return html`<${Problem} error=${error} />`;
   if (!outcome) return html`<p class="quiet">Checking what would run again…</p>`;
-  if (!isPossible(outcome)) return html`<p class="notice">This job cannot be rerun. ${explain(outcome)}</p>`;
+  if (!isPossible(outcome)) return html`<p class="notice">This job cannot be rerun. ${escaped(explain(outcome))}</p>`;
   const { steps, step_count, signals } = outcome;
   return html`<p><strong>${plural(step_count, "step")} will run again.</strong> Earlier effects are not undone, and unfinished children of these steps are cancelled. Dead ones can no longer be redriven.</p>
     <ul class="rerun-steps" tabindex="0" aria-label="Steps that will run again">

@@ -3,6 +3,7 @@
 import { html, useRef, useState } from "./vendor/htm-preact.js";
 import { get, nameIn } from "./api.js";
 import { describe } from "./messages.js";
+import { escaped } from "./escapes.js";
 import { Call, JobLink, Link, Name, Problem, Table, TopicLink, count, duration, pathOfJob, useCursor, useLive } from "./parts.js";
 
 const JOBS_SHOWN = 5;
@@ -52,7 +53,7 @@ export function SettingConflicts({ about, settings, workers }) {
     .filter(({ topic, setting, value }) => topic === about.topic && value !== (settings[setting] ?? null))
     .map(({ setting, value }) => `${setting} is ${settings[setting] ?? "not set"}, but a worker declares ${value ?? "the default"}.`);
   return conflicts.length > 0 && html`<div class="problem" role="alert">
-    <strong>Declared settings of <${TopicLink} topic=${about} /> are not applied.</strong> ${[...new Set(conflicts)].join(" ")}
+    <strong>Declared settings of <${TopicLink} topic=${about} /> are not applied.</strong> ${escaped([...new Set(conflicts)].join(" "))}
     <p>Change the settings of the topic, or give the worker's API key queue:read and queue:manage and restart it.</p></div>`;
 }
 
