@@ -54,3 +54,13 @@ def test_own_last_line_after_a_stack_trace_is_the_error_and_no_exit_code_rejects
     simpul("queue", "work", shop.topic.name, "--burst", "--", "sh", "-c", script)
     (message,) = shop.topic.peek("delayed")
     assert message.error == "sh ended with exit code 65:   at least one row is bad (of 3)"
+
+
+@pytest.mark.release
+def test_error_that_a_script_has_survived_is_not_stored_as_its_cause(shop: Shop, simpul: Run) -> None:
+    shop.topic.configure(backoff=600)
+    shop.topic.publish(1)
+    script = r"""printf 'Error: cache miss\n    at f (a.js:1:2)\n{\n  "error": "quota"\n}\n' >&2; exit 1"""
+    simpul("queue", "work", shop.topic.name, "--burst", "--", "sh", "-c", script)
+    (message,) = shop.topic.peek("delayed")
+    assert "cache miss" not in message.error

@@ -29,15 +29,19 @@ _ERROR_TITLE = (
 )
 """The first line of an error of JavaScript or Java, as in `TypeError: text`. It leaves out the runtime's own prefix,
 because dead letters are grouped by the beginning of their error."""
-_BELOW_SOURCE_LINE = r"^ *\^+\n+(?:UnhandledPromiseRejection: .*?\. (?=The promise))?(\S.*)"
+_OBJECT = r"(?:[\w$]+ )?[{[](?:\n .*)+\n[]}]"
+"""A JavaScript value that is no error, and is printed on several lines."""
+_BELOW_SOURCE_LINE = rf"^ *\^+\n+(?:UnhandledPromiseRejection: .*?\. (?=The promise))?({_OBJECT}|\S.*)"
 """Node.js and Bun quote the source, mark the position with `^`, and then print whatever was thrown."""
 _JAVASCRIPT_OR_JAVA_CAUSE = f"{_BELOW_SOURCE_LINE}|{_ERROR_TITLE}"
+_ERROR_WITH_FIELDS = r"^(\S.*)\n {4}at (?=.*\n(?: .*\n|\n)*\}\Z)"
+"""The last line must close this very error, because JSON may follow an error that the program has survived."""
 
 _REPORT_FORMS = {
     "Node.js, Bun": _ReportForm(r"(?:Node\.js|Bun) v\d.*", _JAVASCRIPT_OR_JAVA_CAUSE),
     "Node.js, out of memory": _ReportForm(r" ?\d+: 0x[\da-f]+ .*", r"^(FATAL ERROR: .*)"),
     "Deno, Java, console.error": _ReportForm(rf"{_FRAME}|\t\.\.\. \d+ more", _JAVASCRIPT_OR_JAVA_CAUSE),
-    "console.error, an error with fields": _ReportForm(r"\}", r"^(\S.*)\n {4}at "),
+    "console.error, an error with fields": _ReportForm(r"\}", _ERROR_WITH_FIELDS),
     "Python, an exception group": _ReportForm(r" +\+-{36}", r"^ +\| ([\w.]+: .*)"),
     "Ruby": _ReportForm(r"\tfrom .*:\d+:in .*", r"^\S.*?:\d+:in .*?': (.*)"),
     "PHP": _ReportForm(r"  thrown in .* on line \d+", r"(?: Uncaught|^Next) (.*)"),
@@ -62,5 +66,6 @@ def cause_in(errors: str) -> str:
         if re.fullmatch(form.last_line, lines[-1]):
             causes = list(re.finditer(form.cause, "\n".join(lines), re.MULTILINE))
             if causes:
-                return "".join(causes[-1].groups(default=""))
+                cause = "".join(causes[-1].groups(default=""))
+                return re.sub(r"\n *", " ", cause)[:_LINE_CHARS_MAX]
     return lines[-1]

@@ -23,6 +23,8 @@ def test_cause_is_found_in_the_report_of_a_runtime(runtime: str) -> None:
     [
         "Node.js v20.20.2",
         'Error: slow\n{\n  "error": "quota"\n}',
+        'Error: cache miss\n    at load (/srv/job.js:1:2)\n{\n  "error": "quota"\n}',
+        "Error: cache miss\n    at load (/srv/job.js:1:2) {\n  code: 5\n}\nresponse: {\n  status: 429\n}",
         "Error: invalid order\n    at least one item is needed (got 0)",
         "gzip: bad input\nexit status 2",
     ],
@@ -35,3 +37,16 @@ def test_long_cause_is_cut_to_300_characters() -> None:
     line = "Can't locate Shop.pm in @INC (@INC contains:" + " /usr/share/perl5" * 30 + ") at job.pl line 1."
     assert cause_in(line) == line[:300]
     assert cause_in(f"{line}\nBEGIN failed--compilation aborted at job.pl line 1.") == line[:300]
+
+
+@pytest.mark.parametrize(
+    ("printed", "cause"),
+    [
+        ("{\n  code: '23505',\n  message: 'duplicate key'\n}", "{ code: '23505', message: 'duplicate key' }"),
+        ("[\n  {\n    path: 'email'\n  }\n]", "[ { path: 'email' } ]"),
+        ("ApiFailure {\n  status: 429\n}", "ApiFailure { status: 429 }"),
+        ("{\n" + "  a: 1,\n" * 100 + "}", ("{" + " a: 1," * 100)[:300]),
+    ],
+)
+def test_thrown_object_on_several_lines_becomes_one_line(printed: str, cause: str) -> None:
+    assert cause_in(f"/srv/job.js:1\nthrow problem;\n^\n{printed}\n\nNode.js v20.20.2") == cause
