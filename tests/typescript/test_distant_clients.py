@@ -1,43 +1,52 @@
-"""All three clients keep their leases behind a delay line, on the real clock.
+"""All three clients keep the shortest lease that the manual advises, behind a delay line and on the real clock.
 
-The round trip is long, so that the pauses of a busy machine are small beside it.
+The round trip is long, so that the pauses of a busy machine are small beside it. The node has TLS, because a renewal
+that must open a connection then takes the most round trips.
 """
 
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack
+from pathlib import Path
+from urllib.parse import urlsplit
 
 import pytest
 
+from tests.harness.manual_pages import page
+from tests.harness.network.certificates import trusting
 from tests.harness.network.delay_line import DelayLines
-from tests.harness.support import NodeProcess, redis_server, shared_cluster
+from tests.harness.support import HttpNode
 from tests.typescript.package import built
-from tests.typescript.programs import COMMANDS, Program, program
+from tests.typescript.programs import COMMANDS, Program, started
 
 pytestmark = [pytest.mark.slow, pytest.mark.release]
-ROUND_TRIP_MS = 1000
-
-
-@pytest.fixture(scope="module")
-def only_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProcess]:
-    built()
-    folder = tmp_path_factory.mktemp("distant")
-    with redis_server(folder / "redis") as redis, shared_cluster(folder, redis.url, nodes=1) as (node,):
-        yield node
+ROUND_TRIP_MS = 500
 
 
 @pytest.fixture
-def clients(only_node: NodeProcess) -> Iterator[dict[str, Program]]:
+def only_node(tls_env: dict[str, str]) -> HttpNode:
+    """The node as the test reaches it, without a delay."""
+    node = HttpNode()
+    node.url = tls_env["SIMPUL_URL"]
+    node.tls = trusting(Path(tls_env["SSL_CERT_FILE"]).parent)
+    return node
+
+
+@pytest.fixture
+def clients(tls_env: dict[str, str]) -> Iterator[dict[str, Program]]:
+    built()
     with DelayLines(ROUND_TRIP_MS) as lines, ExitStack() as stack:
-        url = lines.to(only_node.port).url
-        yield {language: stack.enter_context(program(language, [url])) for language in COMMANDS}
+        line = lines.to(urlsplit(tls_env["SIMPUL_URL"]).port)
+        env = {"SIMPUL_URL": f"https://127.0.0.1:{line.port}", "SSL_CERT_FILE": tls_env["SSL_CERT_FILE"]}
+        yield {language: stack.enter_context(started(command, **env)) for language, command in COMMANDS.items()}
 
 
-def test_lease_of_ten_round_trips_is_kept_beside_other_calls(
-    clients: dict[str, Program], only_node: NodeProcess
+def test_lease_of_thirty_round_trips_is_kept_beside_other_calls(
+    clients: dict[str, Program], only_node: HttpNode
 ) -> None:
     """Each client begins without a connection, and holds a lock and a job for two leases."""
-    lease_ms = 10 * ROUND_TRIP_MS
+    assert "Make a lease at least thirty times as long as a call takes." in page("docs/operate/install.md").text
+    lease_ms = 30 * ROUND_TRIP_MS
     for name, client in clients.items():
         task = {"task": "act", "args": ["wait"]}
         only_node.ok("/queue/publish", topic=name, id="job", data=task, keep_finished_ms=600_000)
