@@ -1,4 +1,4 @@
-"""The options of `make pods-test`."""
+"""The options of `make pods-test` and `make compose-test`."""
 
 import pytest
 
@@ -8,5 +8,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--image", help="NAME:TAG of this checkout's image")
     parser.addoption("--previous-image", help="NAME:TAG of the last release's image")
     parser.addoption("--oldest-image", help="NAME:TAG of the image of 0.11.0, the first release with the chart")
+    parser.addoption(
+        "--newer-redis-image", help="NAME:TAG of an image for the Redis servers, with a later major version"
+    )
     parser.addoption("--limited-storage-class", help="a storage class whose smallest volume is full within 2 GiB")
     parser.addoption("--drain", action="store_true", help="also drain a machine, which evicts pods of all namespaces")

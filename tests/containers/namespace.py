@@ -6,16 +6,16 @@ import secrets
 import shlex
 import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
 from typing import Any
 
 import yaml
 
 from tests.containers.checkout import HANG_S, Checkout, example
+from tests.containers.ledger import SHOP, ledger
 
 MANUAL = "docs/operate/kubernetes.md"
-SHOP = Path(__file__).with_name("shop.py")
 
 
 class Namespace(Checkout):
@@ -120,22 +120,8 @@ class Namespace(Checkout):
         assert int(rounds) > 0
         print(f"{int(rounds)} rounds of load\n{errors}")
 
-    @contextmanager
-    def ledger(self, event: str, *, keeps_lock: bool = True) -> Iterator[None]:
-        """Fails if an acknowledged job, or a lock with the default lease, is lost. Prints the pause of the writes."""
-        with self.start(self.in_worker("run_ledger()")) as process:
-            assert process.stdout.readline() == "started\n", process.communicate()
-            try:
-                yield
-            finally:
-                self.run("kubectl exec deployment/shop-worker -- touch /tmp/stop")
-            output, errors = process.communicate(timeout=HANG_S)
-        assert process.returncode == 0, errors
-        outcome = json.loads(output)
-        print(f"\n{event}: {outcome}")
-        assert outcome["acknowledged"] > 0
-        assert outcome["lost"] == 0
-        assert outcome["has_lock"] or not keeps_lock, errors
+    def ledger(self, event: str, *, keeps_lock: bool = True, lease_s: int = 30) -> AbstractContextManager[None]:
+        return ledger(self, "kubectl exec deployment/shop-worker --", event, keeps_lock=keeps_lock, lease_s=lease_s)
 
     def start_redis(self, name: str) -> str:
         """Starts a pod and a Service that stand in for a managed Redis, and returns the URL."""

@@ -32,12 +32,12 @@ def run_load(lease_s: float, *, sends_requests: bool) -> None:
     print(rounds)
 
 
-def run_ledger() -> None:
+def run_ledger(lease_s: float) -> None:
     """Publishes numbers and holds a lock, whatever fails. Then consumes the numbers, and prints what was lost."""
     stop, name = Path("/tmp/stop"), f"shop/{time.time_ns()}"
     stop.unlink(missing_ok=True)
     topic, acknowledged, failures = sp.topic(name), set(), 0
-    held = sp.lock(name, wait=120).acquire()
+    held = sp.lock(name, ttl=lease_s, wait=120).acquire()
     print("started", flush=True)
     last_write_s, pause_s = time.monotonic(), 0.0
     for number in itertools.count():

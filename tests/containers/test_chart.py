@@ -5,6 +5,7 @@ import re
 import pytest
 import yaml
 
+from simpul_server.settings import redis_url
 from simpul_server.settings.definitions import SETTINGS
 from tests.containers.rendered_chart import HELM_MARKS, MONITORING, OWN_SECRETS, helm, pods, render
 from tests.harness.support import ROOT
@@ -12,6 +13,7 @@ from tests.harness.support import ROOT
 pytestmark = HELM_MARKS
 
 
+GROUP = f"{OWN_SECRETS},redis.failover=simpul,backup.claim=backups"
 OWN_REDIS = f"{OWN_SECRETS},redis.urlSecret=own-redis,backup.claim=backups"
 PLACEMENT = (
     f"{OWN_SECRETS},imagePullSecrets[0].name=login,tolerations[0].key=dedicated,nodeSelector.disk=ssd,"
@@ -24,7 +26,7 @@ def test_chart_passes_helm_lint() -> None:
     assert done.returncode == 0, done.stdout
 
 
-@pytest.mark.parametrize("values", [MONITORING, PLACEMENT, OWN_REDIS, f"{OWN_SECRETS},small=true"])
+@pytest.mark.parametrize("values", [MONITORING, PLACEMENT, GROUP, OWN_REDIS, f"{OWN_SECRETS},small=true"])
 def test_rendered_chart_is_valid_and_restricted(values: str) -> None:
     schemas = pytest.importorskip("kubernetes_validate")
     for manifest in render(values).values():
@@ -47,6 +49,10 @@ def test_rendered_chart_is_valid_and_restricted(values: str) -> None:
         ("redis.storage.class=fast", "class"),
         ("nodes.resources.request.cpu=1", "request"),
         ("redis.settings.replicaof=other", "replicaof"),
+        ("redis.failover=raft", "failover"),
+        ("redis.failover=simpul,small=true", "small=true"),
+        ("redis.failover=simpul,redis.urlSecret=own", "redis.urlSecret"),
+        ("redis.failover=simpul,redis.settings.replica-announce-ip=other", "replica-announce-ip"),
         ("nodes.settings.PEERS=other", "PEERS"),
         ("nodes.extraEnv[0].name=REDIS_URL", "REDIS_URL"),
         ("commonLabels.app=shop", "`app`"),
@@ -105,6 +111,25 @@ def test_two_releases_share_no_name_and_select_none_of_each_others_pods() -> Non
 
 def test_own_secrets_and_redis_replace_those_of_the_chart() -> None:
     assert not [name for name in render(OWN_REDIS) if name.startswith("Secret/") or "redis" in name]
+
+
+def test_missing_failover_value_means_sentinel() -> None:
+    assert render(f"{OWN_SECRETS},redis.failover=null") == render(f"{OWN_SECRETS},redis.failover=sentinel")
+
+
+def test_group_has_no_sentinel_and_nothing_but_readiness_depends_on_a_role() -> None:
+    manifests = render(GROUP)
+    assert "26379" not in str([manifest for manifest in manifests.values() if manifest["kind"] != "ConfigMap"])
+    servers = manifests["StatefulSet/shop-simpul-redis"]["spec"]
+    (container,) = servers["template"]["spec"]["containers"]
+    assert not {"livenessProbe", "startupProbe", "lifecycle"} & set(container)
+    assert servers["podManagementPolicy"] == "Parallel"
+
+    (node,) = manifests["StatefulSet/shop-simpul"]["spec"]["template"]["spec"]["containers"]
+    (url,) = (variable["value"] for variable in node["env"] if variable["name"] == "REDIS_URL")
+    hosts = [f"shop-simpul-redis-{number}" for number in range(3)]
+    assert redis_url.parse(url).seeds == tuple(f"{host}:6379" for host in hosts)
+    assert all(manifests[f"Service/{host}"]["spec"]["publishNotReadyAddresses"] for host in hosts)
 
 
 def test_placement_values_reach_every_pod_and_volume() -> None:

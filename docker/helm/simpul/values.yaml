@@ -86,6 +86,9 @@ nodes:
     size: 1Gi
 
 redis:
+  # Who replaces a failed primary: `sentinel`, or `simpul` for a replication group, which the nodes fail over.
+  # Changing it needs a planned stop: docs/operate/kubernetes.md#move-to-a-group-and-back
+  failover: sentinel
   # A Redis of your own instead: a Secret with REDIS_URL. If it also has ca.crt, that is the file /redis-tls/ca.crt.
   # An upgrade cannot switch between such a Redis and that of the chart.
   urlSecret: ""

@@ -36,6 +36,7 @@ case $call in
     "kubectl get pvc -l"*) ls volumes ;;
     "kubectl get pvc"*) ls -d "volumes/$3" ;;
     "kubectl get"*REDIS_HOSTS*) echo "$REDIS_HOSTS" ;;
+    "kubectl get"*REDIS_FAILOVER*) echo "${REDIS_FAILOVER:-}" ;;
     "kubectl get"*.image*) echo registry.example.org/redis-pods:1 ;;
     "kubectl get"*.spec.replicas*) cat replicas ;;
     "kubectl get pods"*) [ "$(< replicas)" = 0 ] || echo "pod/$NAME-redis-0" ;;

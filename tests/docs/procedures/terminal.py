@@ -2,6 +2,7 @@
 
 import itertools
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -88,14 +89,14 @@ class Terminal:
     def fail_each_step(self, text: str, *, optional: str | None = None) -> Iterator[Pasted]:
         """Repeats a block with a failure of its first call, then of its second, and so on. The last run succeeds.
 
-        The block may go on after a failure of a call that contains `optional`.
+        The block may go on after a failure of a call that matches the pattern `optional`.
         """
         for number in itertools.count(1):
             pasted = self.paste(text, FAIL_AT=str(number))
             if len(pasted.calls) < number:
                 assert (pasted.exit_code, number > 1) == (0, True), pasted.output
                 return
-            if optional and optional in pasted.calls[number - 1]:
+            if optional and re.search(optional, pasted.calls[number - 1]):
                 continue
             assert pasted.exit_code != 0, f"the block ignores a failure of {pasted.calls[number - 1]}"
             yield pasted

@@ -8,6 +8,8 @@ from pathlib import Path
 import pytest
 import yaml
 
+from simpul_server.cli.host.volume_lock import locked_for_restore
+from simpul_server.cli.host.volume_marks import why_blocked
 from tests.docs.procedures.terminal import FLAVOUR, NAME, Terminal, block, contents, prepare_hosts, stored_keys
 from tests.harness.manual_pages import page
 from tests.harness.nodes.releases import COMMITS, Release
@@ -57,6 +59,55 @@ def test_chart_restore_is_repeated_after_each_failed_step_and_then_undone(
     assert list(map(stored_keys, volumes)) == count * [[b"saved"]]
     undo(terminal, volume)
     assert list(map(stored_keys, volumes)) == count * [[b"later"]]
+
+
+@pytest.fixture
+def group_volumes(terminal: Terminal, volume: Path) -> list[Path]:
+    """Those of a replication group. The last is the primary's: no server runs that the script could ask."""
+    servers = [f"{NAME}-redis-{number}" for number in range(3)]
+    terminal.env.update(REDIS_HOSTS=",".join(servers), REDIS_FAILOVER="simpul")
+    terminal.stand_in_for("simpul", "sleep")
+    volumes = [volume, *(shutil.copytree(volume, volume.with_name(f"data-{server}")) for server in servers[1:])]
+    (volumes[2] / "was-primary").touch()
+    return volumes
+
+
+def test_group_restore_gives_one_server_the_snapshot_and_is_undone_from_the_primary(
+    terminal: Terminal, group_volumes: list[Path]
+) -> None:
+    assert f"simpul redis failover {NAME}-redis-0 --accept-loss --wait 5" in terminal.succeed(RESTORE).calls
+    assert list(map(stored_keys, group_volumes)) == [[b"saved"], [], []]
+    server, before = terminal.succeed(block("kubernetes-backup.md", "was-primary")).output.split()
+    assert server == f"{NAME}-redis-2"
+    terminal.succeed(block("kubernetes-backup.md", "$BEFORE"), SERVER=server, BEFORE=before)
+    assert list(map(stored_keys, group_volumes)) == [[b"later"], [], []]
+
+
+def test_interrupted_group_restore_blocks_every_server_until_it_is_given_up(
+    terminal: Terminal, group_volumes: list[Path]
+) -> None:
+    with locked_for_restore(group_volumes[1]):
+        assert "redis-0: restored" in terminal.fail(RESTORE).output
+    assert all(why_blocked(folder, is_group=True) for folder in group_volumes)
+    assert terminal.succeed(block("kubernetes-backup.md", "was-primary")).output == ""
+    terminal.succeed(block("kubernetes-backup.md", "restore-unfinished"))
+    assert not any(why_blocked(folder, is_group=True) for folder in group_volumes)
+    assert (replicas(terminal), stored_keys(group_volumes[2])) == (3, [b"later"])
+
+
+@pytest.mark.release
+@pytest.mark.timeout(1200)
+def test_group_restore_lets_no_newer_data_start_beside_the_snapshot_after_any_failed_step(
+    terminal: Terminal, group_volumes: list[Path], redis_files: Path
+) -> None:
+    newer = contents(redis_files / "appendonlydir")
+    for failed in terminal.fail_each_step(RESTORE, optional="cluster export|was-primary|simpul redis"):
+        assert "The restore failed" in failed.output
+        with_newer_data = [folder for folder in group_volumes if contents(folder / "appendonlydir") == newer]
+        if with_newer_data != group_volumes:
+            assert all(why_blocked(folder, is_group=True) for folder in with_newer_data)
+    assert not any(why_blocked(folder, is_group=True) for folder in group_volumes)
+    assert list(map(stored_keys, group_volumes)) == [[b"saved"], [], []]
 
 
 @pytest.mark.parametrize("file", ["redis.rdb", "cluster.json"])

@@ -1,5 +1,6 @@
 """The decisions of a Redis pod of the Helm chart. tests/containers/chart_pods.py runs real pods."""
 
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -13,13 +14,18 @@ REPLICA = PRIMARY | {"role": "slave"}
 EMPTY_REPLICA = {"role": "slave", "loading": "0"}
 
 
+ENVIRONMENT = {
+    "REDIS_HOSTS": "a,b,c",
+    "POD_NAME": "b",
+    "REDIS_PASSWORD": "new",
+    "REDIS_SETTINGS": '{"maxmemory": "1gb", "hz": 20}',
+}
+
+
 @pytest.fixture
 def pod(monkeypatch: pytest.MonkeyPatch) -> redis_pod.Pod:
     monkeypatch.setattr(redis_pod.shutil, "which", lambda name: f"/usr/bin/{name}")
-    settings = '{"maxmemory": "1gb", "hz": 20}'
-    return redis_pod.pod_of(
-        {"REDIS_HOSTS": "a,b,c", "POD_NAME": "b", "REDIS_PASSWORD": "new", "REDIS_SETTINGS": settings}
-    )
+    return redis_pod.pod_of(ENVIRONMENT)
 
 
 class ScriptedPeers:
@@ -80,3 +86,34 @@ def test_rewritten_sentinel_keeps_its_epochs_and_primary_but_no_old_id_or_settin
     assert {f"sentinel {line}" for line in [*state, "known-replica simpul a 6379"]} <= set(lines)
     assert [line for line in lines if "auth-pass" in line] == ["sentinel auth-pass simpul new"]
     assert [line for line in lines if "myid" in line] == [f"sentinel myid {redis_pod.sentinel_id(pod.sentinel)}"]
+
+
+@pytest.fixture
+def group_pod(pod: redis_pod.Pod, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> redis_pod.Pod:
+    """It shares its volume with `pod`."""
+    monkeypatch.setattr(redis_pod.volume_lock, "lock_for_server", lambda _: None)
+    created = redis_pod.pod_of(ENVIRONMENT, is_group=True)
+    created.folder = pod.folder = tmp_path
+    return created
+
+
+def test_group_server_starts_unassigned_and_its_volume_then_refuses_sentinel(
+    pod: redis_pod.Pod, group_pod: redis_pod.Pod, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    commands = []
+    monkeypatch.setattr(redis_pod.os, "execv", lambda _, command: commands.append(command))
+    (pod.folder / "redis.conf").write_text("replicaof a 6379\n")
+    (pod.folder / "sentinel.conf").write_text("sentinel monitor simpul a 6379 2\n")
+    redis_pod.run_group_server(group_pod)
+    (conf,) = pod.folder.iterdir()
+    assert commands == [["/usr/bin/redis-server", str(conf), "--replicaof", "127.0.0.1", "0"]]
+    assert {"replica-announce-ip b", "hz 20"} <= set(conf.read_text().splitlines())
+    with pytest.raises(SystemExit, match="of a replication group"):
+        redis_pod.claim_volume(pod)
+
+
+def test_no_server_starts_on_a_volume_with_an_unfinished_restore(pod: redis_pod.Pod, group_pod: redis_pod.Pod) -> None:
+    (pod.folder / "restore-unfinished").touch()
+    for each_form in (pod, group_pod):
+        with pytest.raises(SystemExit, match="has not finished"):
+            redis_pod.claim_volume(each_form)

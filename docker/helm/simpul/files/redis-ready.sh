@@ -10,11 +10,3 @@ if [ "$certificates" != "$(cat /tmp/loaded.pem 2> /dev/null)" ]; then
 fi
 
 replication=$(/scripts/redis-cli -e info replication | tr -d '\r' | tr '\n' ' ')
-if [ "$REDIS_HOSTS" = "$POD_NAME" ]; then
-    exec /scripts/redis-cli -e ping
-fi
-primary=$(/scripts/redis-cli -p 26379 sentinel get-master-addr-by-name simpul | head -n 1)
-case "$replication" in
-    *"master_host:$primary "*master_link_status:up* | *role:master*state=online*) ;;
-    *) echo "neither in sync with the sentinel's primary, nor a primary with a replica"; exit 1 ;;
-esac

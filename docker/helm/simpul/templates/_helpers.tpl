@@ -19,6 +19,9 @@
 
 {{- define "simpul.isIPv6" }}{{ if eq (toString .Values.ipFamily | lower) "ipv6" }}true{{ end }}{{ end }}
 
+{{/* Not empty if the chart's Redis servers are a replication group, which the nodes fail over. */}}
+{{- define "simpul.isGroup" }}{{ if eq (toString .Values.redis.failover) "simpul" }}true{{ end }}{{ end }}
+
 {{/* The number of voters, and of Redis servers. */}}
 {{- define "simpul.replicas" }}{{ ternary 1 3 .Values.small }}{{ end }}
 

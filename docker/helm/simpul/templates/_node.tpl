@@ -52,6 +52,8 @@
 - name: REDIS_URL
   {{- if .Values.small }}
   value: rediss://:$(REDIS_PASSWORD)@{{ $hosts }}:6379/0?ssl_ca_certs=/tls/ca.crt
+  {{- else if include "simpul.isGroup" . }}
+  value: rediss+group://:$(REDIS_PASSWORD)@{{ replace "," ":6379," $hosts }}:6379?ssl_ca_certs=/tls/ca.crt
   {{- else }}
   value: rediss+sentinel://:$(REDIS_PASSWORD)@{{ $hosts }}/simpul?sentinel_password=$(REDIS_PASSWORD)&ssl_ca_certs=/tls/ca.crt
   {{- end }}

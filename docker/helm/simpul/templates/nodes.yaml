@@ -22,6 +22,9 @@
 {{- else if and (eq $installedRedis "own") (eq $redis "chart") }}
 {{- fail "This release keeps its jobs in a Redis of your own, and the chart's Redis would start without them. Set redis.urlSecret again, or keep the release's values with --reset-then-reuse-values" }}
 {{- end }}
+{{- include "simpul.checkFailover" (dict "root" . "voters" $installed) }}
+{{- $annotations := dict "simpul-small" .Values.small "simpul-redis" $redis }}
+{{- if include "simpul.isGroup" . }}{{ $_ := set $annotations "simpul-failover" "simpul" }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -42,7 +45,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
-  {{- include "simpul.metadata" (dict "root" . "annotations" (dict "simpul-small" .Values.small "simpul-redis" $redis)) | nindent 2 }}
+  {{- include "simpul.metadata" (dict "root" . "annotations" $annotations) | nindent 2 }}
 spec:
   replicas: {{ include "simpul.replicas" . }}
   # No such Service exists, because each pod has its own. Kubernetes before 1.33 requires the field.

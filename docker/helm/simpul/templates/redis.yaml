@@ -10,6 +10,11 @@ env:
         fieldPath: metadata.name
   - name: REDIS_HOSTS
     value: {{ include "simpul.redisHosts" . }}
+  {{- if include "simpul.isGroup" . }}
+  # For the scripts in docker/helm.
+  - name: REDIS_FAILOVER
+    value: simpul
+  {{- end }}
   - name: REDIS_SETTINGS
     value: {{ merge (dict "maxmemory" .Values.redis.maxmemory) .Values.redis.settings | toJson | quote }}
   {{- if include "simpul.isIPv6" . }}
@@ -36,6 +41,10 @@ volumeMounts:
 {{- $name := printf "%s-redis" (include "simpul.name" .) }}
 {{- $selector := dict "app" $name }}
 {{- $program := "python3 -m simpul_server.cli.host.redis_pod" }}
+{{- $isGroup := include "simpul.isGroup" . }}
+{{- $start := ternary (printf "%s server" $program) "/scripts/redis-start" (empty $isGroup) }}
+{{- $ports := ternary (dict "redis" 6379 "sentinel" 26379) (dict "redis" 6379) (empty $isGroup) }}
+{{- $readyEnding := ternary "files/redis-ready-sentinel.sh" "files/redis-ready-group.sh" (empty $isGroup) }}
 {{- if hasKey .Values.redis.settings "maxmemory" }}{{ fail "Set redis.maxmemory instead of redis.settings.maxmemory" }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
@@ -44,9 +53,13 @@ metadata:
   {{- include "simpul.metadata" (dict "root" .) | nindent 2 }}
 data:
   redis-cli: | {{- .Files.Get "files/redis-cli.sh" | trim | nindent 4 }}
-  redis-ready: | {{- .Files.Get "files/redis-ready.sh" | trim | nindent 4 }}
+  redis-ready: | {{- print (.Files.Get "files/redis-ready.sh") (.Files.Get $readyEnding) | trim | nindent 4 }}
+  {{- if $isGroup }}
+  redis-start: | {{- .Files.Get "files/redis-start-group.sh" | trim | nindent 4 }}
+  {{- else }}
   redis-seen: | {{- .Files.Get "files/redis-seen.sh" | trim | nindent 4 }}
-{{- include "simpul.members" (dict "root" . "name" $name "selector" $selector "ports" (dict "redis" 6379 "sentinel" 26379)) }}
+  {{- end }}
+{{- include "simpul.members" (dict "root" . "name" $name "selector" $selector "ports" $ports) }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -71,9 +84,9 @@ spec:
       containers:
         - name: redis
           {{- with include "simpul.memoryWarning" . }}
-          command: [sh, -c, 'echo "$0" >&2; exec {{ $program }} server', {{ quote . }}]
+          command: [sh, -c, 'echo "$0" >&2; exec {{ $start }}', {{ quote . }}]
           {{- else }}
-          command: {{ printf "%s server" $program | splitList " " | toJson }}
+          command: {{ splitList " " $start | toJson }}
           {{- end }}
           {{- include "simpul.redisContainer" . | nindent 10 }}
           ports:
@@ -87,7 +100,7 @@ spec:
             # Time for the nodes to count this server, before the next one stops.
             successThreshold: 2
           resources: {{- toYaml .Values.redis.resources | nindent 12 }}
-          {{- if not .Values.small }}
+          {{- if not (or .Values.small $isGroup) }}
           startupProbe:
             exec:
               command: [/scripts/redis-seen]

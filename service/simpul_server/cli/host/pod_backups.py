@@ -1,4 +1,4 @@
-"""Backs up a release of the Helm chart from the pod of its CronJob, and puts a snapshot into a volume of its Redis."""
+"""Backs up a release of the Helm chart or a Compose cluster, and replaces the data in a volume of its Redis."""
 
 import os
 import re
@@ -17,6 +17,7 @@ from simpul_server.cli.common import Failure
 from simpul_server.cli.host import backups, volume_lock
 from simpul_server.cli.host.machine import run, wait_for
 from simpul_server.cli.host.start_redis import PID_FILE, POSITION_FILE, LocalRedis, flush, parse_info
+from simpul_server.cli.host.volume_marks import GROUP_CONF, PRIMARY_MARK, RESTORE_MARK
 
 _INFO_TIMEOUT_S = 10.0
 _PROBE_BYTES = 1 << 20
@@ -61,8 +62,8 @@ class RedisServers:
         host, _, port = address.rpartition(":")
         cli = (redis_tool("cli"), *self.cli_options, "-e", "-h", host, "-p", port)
         replication = parse_info(run(*cli, "INFO", "replication", timeout_s=_INFO_TIMEOUT_S))
-        has_sentinels = len(self.addresses) > 1
-        if has_sentinels and replication.get("master_link_status") != "up":
+        has_replicas = len(self.addresses) > 1
+        if has_replicas and replication.get("master_link_status") != "up":
             raise Failure(f"{address} is not a replica in sync")
         try:
             run(*cli, "--rdb", target, timeout_s=backups.SAVE_WAIT_S)
@@ -81,12 +82,9 @@ def _probe_disk(partial_download: Path) -> None:
 
 def replace_data(folder: Path, snapshot: BinaryIO) -> Path:
     """Makes the snapshot the data of a stopped Redis, which keeps its role. Returns where the previous data is."""
-    conf = folder / "redis.conf"
-    local = LocalRedis(conf if conf.exists() else Path(os.devnull))
-    dump = folder / local.setting("dbfilename", "dump.rdb")
-    parts = folder / local.setting("appenddirname", "appendonlydir")
+    local = _saved_settings(folder)
+    dump, parts = _data_paths(folder, local)
     aof_name = local.setting("appendfilename", "appendonly.aof")
-    previous = folder / f"before-restore-{datetime.now(UTC):%Y-%m-%dT%H%M%S.%fZ}"
 
     for abandoned in folder.glob(f"{_SCRATCH_PREFIX}*"):
         shutil.rmtree(abandoned)
@@ -101,14 +99,35 @@ def replace_data(folder: Path, snapshot: BinaryIO) -> Path:
             prepared, destination = Path(scratch, "parts"), parts
             _start_append_only_file(prepared, aof_name, received)
 
-        previous.mkdir()
-        for path in (dump, parts, folder / PID_FILE, folder / POSITION_FILE):
-            if path.exists():
-                path.rename(previous / path.name)
-        flush(previous)
+        previous = set_data_aside(folder)
         prepared.rename(destination)
+    if not (folder / RESTORE_MARK).exists():
+        (folder / GROUP_CONF).unlink(missing_ok=True)  # without a group, every server gets the snapshot
     flush(folder)
     return previous
+
+
+def set_data_aside(folder: Path) -> Path:
+    """Leaves a stopped Redis without data. Returns the new folder that has it."""
+    previous = folder / f"before-restore-{datetime.now(UTC):%Y-%m-%dT%H%M%S.%fZ}"
+    previous.mkdir()
+    companions = (folder / name for name in (PID_FILE, POSITION_FILE, PRIMARY_MARK))
+    for path in (*_data_paths(folder, _saved_settings(folder)), *companions):
+        if path.exists():
+            path.rename(previous / path.name)
+    flush(previous)
+    flush(folder)
+    return previous
+
+
+def _saved_settings(folder: Path) -> LocalRedis:
+    confs = (folder / name for name in (GROUP_CONF, "redis.conf"))
+    return LocalRedis(next((conf for conf in confs if conf.exists()), Path(os.devnull)))
+
+
+def _data_paths(folder: Path, local: LocalRedis) -> tuple[Path, Path]:
+    """The snapshot, and the folder of the append-only file."""
+    return folder / local.setting("dbfilename", "dump.rdb"), folder / local.setting("appenddirname", "appendonlydir")
 
 
 def _check_and_trim(snapshot: Path) -> None:
@@ -161,6 +180,20 @@ def restore(folder: Path) -> None:
     except (Failure, OSError) as error:
         raise Failure(f"the snapshot was not restored: {error}") from None
     click.echo(f"restored; the previous data is in {previous}")
+
+
+@main.command("set-aside")
+@click.argument("folder", type=click.Path(path_type=Path))
+def set_aside(folder: Path) -> None:
+    """Empty the stopped Redis in FOLDER, so that it copies the server of its group that gets the snapshot."""
+    try:
+        with volume_lock.locked_for_restore(folder):
+            if not (folder / RESTORE_MARK).exists():
+                raise Failure(f"the volume lacks the file {RESTORE_MARK}, so another restore may have finished")
+            previous = set_data_aside(folder)
+    except (Failure, OSError) as error:
+        raise Failure(f"the data was not moved: {error}") from None
+    click.echo(f"emptied; the previous data is in {previous}")
 
 
 if __name__ == "__main__":

@@ -2,7 +2,7 @@
 
 A pod differs from a host in three ways. Its settings come from the chart, so its configuration is written again at each
 start. It can return within seconds on an empty volume, so it asks the sentinels for its role. And no operator prepares
-its stop, so a primary hands over by itself.
+its stop, so a primary hands over by itself. In a replication group, only the first applies: the nodes give the roles.
 
 The chart can pin an earlier image for these pods. So the command line may only grow.
 """
@@ -20,9 +20,10 @@ from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
 
-from simpul_server.cli.host import start_redis, volume_lock
+from simpul_server.cli.host import start_redis, volume_lock, volume_marks
 from simpul_server.cli.host.redis_setup import SERVICE, START_SCRIPT, Instance, RedisSetup, conf_text
 from simpul_server.cli.host.start_redis import Info, LocalRedis, Peers, Position, WaitRule, is_primary
+from simpul_server.store.topology.group_view import START_OPTION
 
 log = logging.getLogger("redis_pod")
 
@@ -34,6 +35,7 @@ SETTLE_S = 3.0
 HANDOVER_MAX_S = 30.0
 """The chart's termination grace period is longer."""
 _ALL_IPV4_ADDRESSES = "0.0.0.0"  # noqa: S104
+_FILES_WITH_ROLES = ("redis.conf", "sentinel.conf", start_redis.PID_FILE, start_redis.POSITION_FILE)
 _SENTINEL_EPOCHS = re.compile(r"(?m)^sentinel (?:current-epoch|config-epoch|leader-epoch) .*\n")
 
 
@@ -150,8 +152,26 @@ def wait_for_role(own: str, peers: Peers, *, has_data: bool) -> str | None:
         time.sleep(POLL_EVERY_S)
 
 
-def run_server(pod: Pod) -> None:
+def claim_volume(pod: Pod) -> None:
+    """Waits for a running restore. Exits if the data must not be used."""
     volume_lock.lock_for_server(pod.folder)
+    if reason := volume_marks.why_blocked(pod.folder, is_group=pod.setup.is_group):
+        sys.exit(reason)
+
+
+def run_group_server(pod: Pod) -> None:
+    claim_volume(pod)
+    conf = pod.folder / volume_marks.GROUP_CONF
+    write_conf(conf, pod.redis_conf(None))
+    # The saved roles would be outdated after a move back to Sentinel.
+    for name in (*_FILES_WITH_ROLES, volume_marks.PRIMARY_MARK):
+        (pod.folder / name).unlink(missing_ok=True)
+    command = [pod.setup.redis_program, str(conf), *START_OPTION.split()]
+    os.execv(command[0], command)  # noqa: S606
+
+
+def run_server(pod: Pod) -> None:
+    claim_volume(pod)
     conf = pod.folder / "redis.conf"
     if pod.setup.sentinels:
         local = pod.credentials("server")
@@ -233,10 +253,10 @@ def hand_over(pod: Pod) -> None:
     sys.exit(f"The primary stops without a handover, so writes pause until Sentinel has replaced it: {obstacle}")
 
 
-COMMANDS = {"server": run_server, "sentinel": run_sentinel, "hand-over": hand_over}
+COMMANDS = {"server": run_server, "group-server": run_group_server, "sentinel": run_sentinel, "hand-over": hand_over}
 
 
-def pod_of(environment: Mapping[str, str]) -> Pod:
+def pod_of(environment: Mapping[str, str], *, is_group: bool = False) -> Pod:
     """Reads what the chart sets for both containers. Exits if the image or the Secret is unfit."""
     program = shutil.which("redis-server") or shutil.which("valkey-server")
     if not program:
@@ -247,12 +267,13 @@ def pod_of(environment: Mapping[str, str]) -> Pod:
     hosts, folder = environment["REDIS_HOSTS"].split(","), Path("/data")
     setup = RedisSetup(
         [Instance(host, 6379, folder) for host in hosts],
-        [Instance(host, 26379, folder) for host in hosts if len(hosts) > 1],
+        [Instance(host, 26379, folder) for host in hosts if len(hosts) > 1 and not is_group],
         password,
         shared_folder=Path("/tls"),
         redis_program=program,
         python_program=sys.executable,
         script=START_SCRIPT,
+        is_group=is_group,
     )
     overrides = {name: str(value) or '""' for name, value in json.loads(environment["REDIS_SETTINGS"]).items()}
     return Pod(setup, environment["POD_NAME"], overrides, environment.get("REDIS_BIND", _ALL_IPV4_ADDRESSES))
@@ -264,7 +285,7 @@ def main() -> None:
     command = COMMANDS[parser.parse_args().command]
     logging.basicConfig(level=logging.INFO, format="%(name)s: %(message)s")
     os.umask(0o077)
-    command(pod_of(os.environ))
+    command(pod_of(os.environ, is_group=command is run_group_server))
 
 
 if __name__ == "__main__":
