@@ -27,13 +27,42 @@ run() {
     docker run --rm --no-healthcheck --network none "$@"
 }
 
-# Prints the user and group that own the files of Redis. A new volume has only its folder.
+# Usage: redis_user CONTAINER. Prints the user and group that own its data. A new volume has only its folder.
 redis_user() {
-    run --volumes-from "$redis:ro" --entrypoint sh "$redis_image" -c \
-        'stat -c %u:%g /data/appendonlydir 2> /dev/null || stat -c %u:%g /data'
+    run --volumes-from "$1:ro" --entrypoint sh "$redis_image" -c \
+        "stat -c %u:%g $data/appendonlydir 2> /dev/null || stat -c %u:%g $data"
+}
+
+# Usage: in_volume SERVICE SCRIPT. Runs a shell script in the folder with the data of that Redis server.
+in_volume() {
+    container=$(container_of "$1") &&
+        run --volumes-from "$container" --entrypoint sh "$redis_image" -ec "cd $data; $2"
+}
+
+# Usage: running_container SERVICE... Prints the id of the first whose container runs.
+running_container() {
+    for candidate; do
+        if id=$(container_of "$candidate" 2> /dev/null) && [ "$(inspect "$id" '{{.State.Status}}')" = running ]; then
+            echo "$id"
+            return
+        fi
+    done
+    echo "None of these containers is running: $*" >&2
+    return 1
+}
+
+# Usage: simpul_in_node ARGUMENT...
+simpul_in_node() {
+    running_node=$(running_container n1 n2 n3) && docker exec "$running_node" simpul "$@"
 }
 
 redis=$(container_of redis)
 redis_image=$(inspect "$redis" '{{.Image}}')
 node=$(container_of n1 n2 n3)
 simpul_image=$(inspect "$node" '{{.Image}}')
+
+# The services of Redis, and the folder of their data. With replicas.yml, they are a replication group.
+is_group= servers=redis data=/data
+case $(inspect "$redis" '{{join .Args " "}}') in
+    *start-in-group*) is_group=yes servers="redis redis2 redis3" data=/data/group ;;
+esac

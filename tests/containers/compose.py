@@ -426,7 +426,8 @@ def test_lost_majority_keeps_jobs_and_keys_and_a_restore_of_protected_asks_for_a
 
 def restore_on_a_new_machine(checkout: Checkout, variables: str = "") -> str:
     """Backs up, deletes every volume, and runs the blocks of the manual. Returns their output."""
-    checkout.run(f"{BACK_UP}; {COMPOSE} down --volumes; {REMOVE_BACKUPS}")
+    files = "COMPOSE_FILE=${COMPOSE_FILE:-docker/docker-compose.yml}"
+    checkout.run(f"{BACK_UP}; {files} docker compose down --volumes; {REMOVE_BACKUPS}")
     steps = procedure(BACKUP_PAGE, "Restore on a new machine", "Adopt the data")
     outputs = [checkout.run(f"exec 2>&1\n{variables}\n{step}") for step in steps]
     wait_until_healthy(checkout)

@@ -1,0 +1,95 @@
+# The same cluster with three Redis servers, which the nodes fail over: docs/operate/compose-replicas.md
+#   export COMPOSE_FILE=docker/docker-compose.yml:docker/replicas.yml
+#   docker compose up -d --wait --build
+# If the cluster has run without this file, first run `docker compose stop n1 n2 n3`. Its data is kept.
+# Give this file to every later command. Without it, Redis does not start until you have run docker/compose/leave-group.
+
+x-server: &server
+  image: ${SIMPUL_REDIS_IMAGE:-redis:7}
+  # The data is in /data/group, because any of the three volumes can miss writes. Where a single Redis expects its data,
+  # it finds links to a text, which it prints as an error. It would otherwise start with old data, or with none.
+  entrypoint:
+    - sh
+    - -ec
+    - |
+      refuse() { echo "$$1" >&2; exit 1; }
+      cd /data
+      [ ! -e group/restore-unfinished ] || refuse "A restore has not finished. Repeat docker/compose/restore-redis."
+      [ ! -e dump.rdb ] || [ -e appendonlydir ] || [ -e appendonly.aof ] ||
+          refuse "This volume has no append-only file: docs/operate/redis.md#turn-on-the-append-only-file"
+      if [ ! -L appendonlydir ]; then
+          mkdir -p group guard
+          echo "This-volume-is-of-a-group.-Add-docker/replicas.yml-to-COMPOSE_FILE" > guard/appendonly.aof.manifest
+          chown "$$(stat -c %u:%g .)" group guard guard/*
+      fi
+      move() {
+          [ ! -L $$1 ] || return 0
+          if [ -e $$1 ]; then
+              [ ! -e group/$$1 ] || refuse "Both /data/$$1 and /data/group/$$1 exist. Remove the one that you do not need."
+              mv $$1 group
+          fi
+          ln -s $$2 $$1
+          sync . group guard guard/*
+      }
+      move appendonly.aof guard/appendonly.aof.manifest
+      move appendonlydir guard
+      rm -f group/was-primary
+      # The official images change to the user of Redis in this script.
+      exec $$(command -v docker-entrypoint.sh) "$$@" --replica-announce-ip "$$REDIS_HOST" --replicaof 127.0.0.1 0
+    - start-in-group
+  command: >-
+    redis-server --dir /data/group --appendonly yes --appendfsync everysec --save ""
+    --maxmemory ${REDIS_MAXMEMORY:-1gb} --maxmemory-policy noeviction --bind 0.0.0.0 --protected-mode no
+    --stop-writes-on-bgsave-error no --min-replicas-to-write 1 --min-replicas-max-lag 5 --repl-diskless-sync-delay 0
+
+x-added-server: &added-server
+  <<: *server
+  # It must not wait for a role, because the nodes give the roles, and start only after this check.
+  healthcheck:
+    test: ["CMD", "redis-cli", "ping"]
+    interval: 2s
+    timeout: 10s
+    start_period: 5m
+    retries: 15
+  restart: unless-stopped
+  stop_grace_period: 30s
+  read_only: true
+  tmpfs:
+    - /tmp
+
+x-node: &node
+  environment:
+    REDIS_URL: redis+group://redis:6379,redis2:6379,redis3:6379
+  depends_on:
+    redis2:
+      condition: service_healthy
+    redis3:
+      condition: service_healthy
+
+services:
+  redis:
+    <<: *server
+    environment:
+      REDIS_HOST: redis
+
+  redis2:
+    <<: *added-server
+    environment:
+      REDIS_HOST: redis2
+    volumes:
+      - redis2-data:/data
+
+  redis3:
+    <<: *added-server
+    environment:
+      REDIS_HOST: redis3
+    volumes:
+      - redis3-data:/data
+
+  n1: *node
+  n2: *node
+  n3: *node
+
+volumes:
+  redis2-data:
+  redis3-data:
