@@ -6,7 +6,11 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from simpul_server.cli.host.redis_setup import LOG_AS_REDIS, RESTART_AFTER_S, START_SCRIPT, RedisSetup, conf_text
+from simpul_server.cli.host.redis_setup import RESTART_AFTER_S, START_SCRIPT, RedisSetup, conf_text
+from simpul_server.cli.host.redis_unit import start_lines
+
+SENTINEL_FILES = ("sentinel.conf", START_SCRIPT.name, "simpul-sentinel.service")
+"""The files that a host of a replication group does not get."""
 
 
 class Host(NamedTuple):
@@ -20,12 +24,13 @@ class Host(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Cluster:
-    """What all hosts share. The first host starts as the primary of Redis."""
+    """What all hosts share. With Sentinel, the first host starts as the primary of Redis."""
 
     hosts: tuple[Host, ...]
     names: tuple[str, ...]
     external_redis_url: str | None = field(repr=False)
     maxmemory: str
+    is_group: bool = False
     secret: str = field(default_factory=secrets.token_hex, repr=False)
     redis_password: str = field(default_factory=secrets.token_hex, repr=False)
 
@@ -35,7 +40,8 @@ class Cluster:
 
     @property
     def redis(self) -> RedisSetup:
-        return RedisSetup.on_hosts([host.address for host in self.hosts], self.redis_password, self.maxmemory)
+        addresses = [host.address for host in self.hosts]
+        return RedisSetup.on_hosts(addresses, self.redis_password, self.maxmemory, is_group=self.is_group)
 
     @property
     def redis_url(self) -> str:
@@ -68,7 +74,11 @@ def host_files(cluster: Cluster, host: Host) -> dict[str, str]:
     files = {
         "node.env": _node_env(cluster, host),
         "simpul.service": _unit(
-            "Simpul node", "simpul", "simpul", "/opt/simpul/bin/simpul node", "EnvironmentFile=/etc/simpul/node.env"
+            "Simpul node",
+            "simpul",
+            "simpul",
+            "ExecStart=/opt/simpul/bin/simpul node",
+            "EnvironmentFile=/etc/simpul/node.env",
         ),
     }
     return files if cluster.external_redis_url else files | _redis_files(cluster, host)
@@ -76,17 +86,23 @@ def host_files(cluster: Cluster, host: Host) -> dict[str, str]:
 
 def _redis_files(cluster: Cluster, host: Host) -> dict[str, str]:
     setup, index = cluster.redis, cluster.hosts.index(host)
-    server, sentinel = setup.servers[index], setup.sentinels[index]
-    start_redis, start_sentinel = shlex.join(setup.redis_command(server)), shlex.join(setup.sentinel_command(sentinel))
+    start = start_lines(setup, host.address)
+    files = {
+        "redis.conf": conf_text(setup.redis_settings(setup.servers[index])),
+        "simpul-redis.service": _unit("Redis for Simpul", "redis", "simpul-redis", *start, "TimeoutStopSec=infinity"),
+        "simpul-redis-cli": _redis_cli(cluster, host),
+    }
+    return files if cluster.is_group else files | sentinel_files(setup, host.address)
+
+
+def sentinel_files(setup: RedisSetup, address: str) -> dict[str, str]:
+    """The text of each of SENTINEL_FILES, for the host with this IP address."""
+    sentinel = next(sentinel for sentinel in setup.sentinels if sentinel.host == address)
+    start = f"ExecStart={shlex.join(setup.sentinel_command(sentinel))}"
     return {
-        "redis.conf": conf_text(setup.redis_settings(server)),
         "sentinel.conf": conf_text(setup.sentinel_settings(sentinel)),
         START_SCRIPT.name: START_SCRIPT.read_text(encoding="utf-8"),
-        "simpul-redis.service": _unit(
-            "Redis for Simpul", "redis", "simpul-redis", start_redis, LOG_AS_REDIS, "TimeoutStopSec=infinity"
-        ),
-        "simpul-sentinel.service": _unit("Redis Sentinel for Simpul", "redis", "simpul-sentinel", start_sentinel),
-        "simpul-redis-cli": _redis_cli(cluster, host),
+        "simpul-sentinel.service": _unit("Redis Sentinel for Simpul", "redis", "simpul-sentinel", start),
     }
 
 
@@ -114,16 +130,17 @@ REDIS_URL='{redis_url}'
 
 
 def _redis_cli(cluster: Cluster, host: Host) -> str:
+    about_sentinel = "" if cluster.is_group else " With -p 26379, for its sentinel."
     return f"""\
 #!/bin/sh
-# redis-cli for the Redis of this host. With -p 26379, for its sentinel.
+# redis-cli for the Redis of this host.{about_sentinel}
 export REDISCLI_AUTH={cluster.redis_password}
 exec redis-cli --tls --cacert /etc/simpul/ca.pem -h {host.address} "$@"
 """
 
 
-def _unit(description: str, user: str, state_directory: str, command: str, *settings: str) -> str:
-    service = "\n".join([f"User={user}", f"ExecStart={command}", *settings])
+def _unit(description: str, user: str, state_directory: str, *settings: str) -> str:
+    service = "\n".join([f"User={user}", *settings])
     return f"""\
 [Unit]
 Description={description}

@@ -31,7 +31,7 @@ install -m 644 "$here/ca.pem" "$here/node.pem" /etc/simpul
 install -m 600 -o simpul "$here/node-key.pem" /etc/simpul
 """
 
-_REDIS = """\
+_REDIS_PACKAGE = """\
 if ! command -v redis-server > /dev/null; then
     apt-get install -y redis-server
     systemctl disable --now redis-server # the package's own instance
@@ -43,6 +43,16 @@ sysctl -p /etc/sysctl.d/60-simpul-redis.conf || true # its exit code does not sh
 [ "$(cat /proc/sys/vm/overcommit_memory)" = 1 ] ||
     warn "vm.overcommit_memory cannot be set here, as in a container. Set it to 1 on the machine that runs this one," \\
         "or Redis may fail to save its data when memory is short"
+"""
+
+_GROUP_FILES = """\
+install -d -m 700 -o redis -g redis /var/lib/simpul-redis
+install -m 600 -o redis "$here/node-key.pem" /etc/simpul/redis-key.pem
+install -m 600 -o redis "$here/redis.conf" /var/lib/simpul-redis
+install -m 700 "$here/simpul-redis-cli" /usr/local/bin
+"""
+
+_SENTINEL_FILES = """\
 install -d -m 700 -o redis -g redis /var/lib/simpul-redis /var/lib/simpul-sentinel
 install -m 600 -o redis "$here/node-key.pem" /etc/simpul/redis-key.pem
 install -m 600 -o redis "$here/redis.conf" /var/lib/simpul-redis
@@ -77,13 +87,18 @@ def install_script(cluster: Cluster, host: Host) -> str:
     """The script can be repeated after a failure until it has installed node.env. From then on it refuses to run,
     because Redis and the sentinel record failovers in the files that it would replace.
     """
-    has_redis = not cluster.external_redis_url
+    if cluster.external_redis_url:
+        units, redis = "simpul", []
+    elif cluster.is_group:
+        units, redis = "simpul-redis simpul", [_REDIS_PACKAGE + _GROUP_FILES]
+    else:
+        units, redis = "simpul-redis simpul-sentinel simpul", [_REDIS_PACKAGE + _SENTINEL_FILES]
     header = f"""\
 #!/bin/sh
 # Installs a host of a Simpul cluster on Debian 12 or later. Its arguments are passed to `pip install`.
 set -eu
 address={host.address}
-units='{"simpul-redis simpul-sentinel simpul" if has_redis else "simpul"}'
+units='{units}'
 """
     ending = _WAIT if host == cluster.hosts[-1] else _CONTINUE
-    return "\n".join([header, _NODE_PACKAGES, *([_REDIS] if has_redis else []), _START, ending])
+    return "\n".join([header, _NODE_PACKAGES, *redis, _START, ending])

@@ -70,9 +70,9 @@ main() {{
             tls-key-file /etc/simpul/redis-key.pem tls-ca-cert-file /etc/simpul/ca.pem > /dev/null ||
             fail "Redis did not load the files. Run this again, or restart simpul-redis"
     fi
-    if [ -e /etc/simpul/redis-key.pem ]; then
+    [ ! -e /etc/simpul/redis-key.pem ] || check simpul-redis 6379
+    if [ -e /var/lib/simpul-sentinel/sentinel.conf ]; then
         systemctl try-restart simpul-sentinel
-        check simpul-redis 6379
         check simpul-sentinel 26379
     fi
     check simpul 8001

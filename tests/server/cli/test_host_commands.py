@@ -79,6 +79,17 @@ def test_rollback_to_a_release_that_cannot_read_the_data_is_refused_before_the_n
     assert switches == [6]
 
 
+def test_rollback_of_a_group_to_a_release_without_groups_is_refused(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    install(tmp_path, "old")
+    monkeypatch.setattr(releases, "PREVIOUS", tmp_path)
+    monkeypatch.setattr(releases, "_switch", lambda *_, **__: pytest.fail("the node was stopped"))
+    in_group = Machine(config.load({"REDIS_URL": "redis+group://127.0.0.1:1,127.0.0.1:2"}), has_redis=True)
+    with pytest.raises(Failure, match="has used a replication group"):
+        releases.rollback(in_group, 0, force=True)
+
+
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_node_env_is_read_whole_with_a_warning_if_systemd_would_misread_it(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], encoding: str

@@ -9,8 +9,10 @@ from simpul_server.cli.host import redis_upgrade
 from simpul_server.cli.host.machine import Machine
 from simpul_server.cli.host.redis_setup import START_SCRIPT, RedisSetup
 from simpul_server.settings import config
+from simpul_server.store.topology.group_view import START_OPTION
 
 URL = "redis+sentinel://127.0.0.1,127.0.0.2,127.0.0.3/simpul"
+GROUP_URL = "redis+group://127.0.0.1,127.0.0.2,127.0.0.3"
 OLD_UNIT = "[Service]\nExecStart=/usr/bin/redis-server /var/lib/simpul-redis/redis.conf\nNice=-5\n"
 
 
@@ -52,6 +54,7 @@ def test_upgrade_keeps_a_sync_delay_that_the_operator_has_set() -> None:
     [
         (OLD_UNIT.replace("redis-server", "valkey-server"), URL, "a start command of your own"),
         (OLD_UNIT, "redis://127.0.0.9", "does not list the sentinels of all hosts"),
+        (OLD_UNIT, GROUP_URL, f"lacks `{START_OPTION}`"),
     ],
 )
 def test_upgrade_of_a_customized_host_warns_and_changes_neither_unit_nor_settings(
@@ -59,3 +62,10 @@ def test_upgrade_of_a_customized_host_warns_and_changes_neither_unit_nor_setting
 ) -> None:
     assert upgraded(unit, "", url) == (unit, "")
     assert warning in capsys.readouterr().err
+
+
+@pytest.mark.parametrize("url", [URL, GROUP_URL], ids=["prepared for a group", "in a group"])
+def test_upgrade_leaves_the_start_command_of_a_group_alone(capsys: pytest.CaptureFixture[str], url: str) -> None:
+    unit = OLD_UNIT.replace("redis.conf", f"redis.conf {START_OPTION}")
+    assert upgraded(unit, "", url) == (unit, "")
+    assert capsys.readouterr().err == ""

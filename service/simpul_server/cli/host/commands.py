@@ -1,5 +1,6 @@
 """The commands of `simpul host`. They import their work when they run, because `simpul --help` must work anywhere."""
 
+import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -7,7 +8,7 @@ from typing import Any
 import click
 from simpul.cli.options import Seconds
 
-from simpul_server.cli.common import OperatorGroup
+from simpul_server.cli.common import Failure, Misuse, OperatorGroup
 from simpul_server.cli.host.machine import BACKUP_FOLDER, Machine
 
 
@@ -29,7 +30,7 @@ def host() -> None:
 @_wait_option("Seconds to wait for each step.")
 def stop(wait_s: float) -> None:
     """Prepare this host for a reboot or a repair: move the Redis primary and the Raft leader away, stop the node, Redis
-    and the sentinel, and wait until the other hosts do all the work.
+    and any sentinel, and wait until the other hosts do all the work.
 
     It refuses while another voter or Redis is down.
     """
@@ -96,6 +97,81 @@ def backup(folder: Path, keep: int | None) -> None:
     from simpul_server.cli.host import backups  # noqa: PLC0415
 
     backups.back_up(Machine.load(), folder, keep)
+
+
+@host.command()
+@click.argument("step", type=click.Choice(["prepare", "swap", "start"]))
+@click.option(
+    "--on", "keeper", metavar="ADDRESS", help="For swap: the IP address of the one host that gets the snapshot."
+)
+@click.option("--undo", is_flag=True, help="For prepare: bring back the data that the last restore has moved aside.")
+def restore(*, step: str, keeper: str | None, undo: bool) -> None:
+    """Replace the data of a replication group by a snapshot. Run each step on all hosts before the next.
+
+    `prepare` checks the snapshot on standard input, and marks this host, so that its Redis does not start.
+
+    `swap` stops Redis, and moves its data aside. The host of --on gets the snapshot. After `prepare --undo`, leave out
+    --on: each host gets its own previous data.
+
+    `start` removes the mark, and starts Redis. Then name the host with the snapshot in `simpul redis failover`.
+
+    Each step can be repeated after a failure.
+    """
+    from simpul_server.cli.host import restore as steps  # noqa: PLC0415
+
+    if (keeper is not None and step != "swap") or (undo and step != "prepare"):
+        raise Misuse("--on belongs to the step swap, and --undo to the step prepare")
+    machine = Machine.load()
+    try:
+        if step == "prepare":
+            steps.prepare(machine, None if undo else sys.stdin.buffer)
+        elif step == "swap":
+            steps.swap(machine, keeper)
+        else:
+            steps.start(machine)
+    except OSError as error:
+        raise Failure(f"the step {step} failed: {error}. Correct that, and repeat it") from None
+
+
+@host.command()
+@click.argument("step", type=click.Choice(["prepare", "switch", "folder"]))
+@click.option(
+    "--failover",
+    type=click.Choice(["sentinel", "simpul"]),
+    required=True,
+    help="Who is to replace a failed Redis primary, as in `simpul init`.",
+)
+@click.option(
+    "--out",
+    type=click.Path(path_type=Path),
+    default="simpul-cluster",
+    show_default=True,
+    help="For the step folder: the folder of `simpul init`.",
+)
+def convert(*, step: str, failover: str, out: Path) -> None:
+    """Move from Sentinel to a replication group, or back, while Redis keeps running. Run each step on all hosts before
+    the next.
+
+    `prepare` checks that the cluster is healthy. For a group, it also installs the new start command of Redis.
+
+    `switch` needs all nodes to be stopped. It changes REDIS_URL, and removes or installs the sentinel.
+
+    `folder` runs on your own machine. It converts the files from which a replaced host is installed.
+
+    Each step can be repeated after a failure.
+    """
+    from simpul_server.cli.host import conversion  # noqa: PLC0415
+
+    to_group = failover == "simpul"
+    try:
+        if step == "prepare":
+            conversion.prepare(Machine.load(), to_group=to_group)
+        elif step == "switch":
+            conversion.switch(Machine.load(), to_group=to_group)
+        else:
+            conversion.convert_folder(out, to_group=to_group)
+    except OSError as error:
+        raise Failure(f"the step {step} failed: {error}. Correct that, and repeat it") from None
 
 
 @host.command("schedule-backups")

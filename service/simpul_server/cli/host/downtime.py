@@ -1,12 +1,14 @@
 """Takes this host out of the cluster without a failed request, and brings it back."""
 
+import uuid
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 import click
 
 from simpul_server.cli.common import Failure
-from simpul_server.cli.host import safety
+from simpul_server.cli.host import group_roles, restore, safety
 from simpul_server.cli.host.machine import Machine, redis, redis_info, run, wait_for
 from simpul_server.cli.host.redis_setup import SERVICE
 from simpul_server.cli.host.safety import query
@@ -21,13 +23,14 @@ def stop(machine: Machine, wait_s: float) -> None:
 
     with safety.permission_to_stop(machine) as others:
         if machine.has_redis:
-            if obstacle := wait_for(lambda: _replicas_obstacle(machine, others[0]), _REPLICAS_SETTLE_S):
+            replicas_obstacle = group_roles.replicas_obstacle if machine.is_in_group else _replicas_obstacle
+            if obstacle := wait_for(lambda: replicas_obstacle(machine, others[0]), _REPLICAS_SETTLE_S):
                 raise Failure(f"{machine.name} must not stop now: {obstacle}. Nothing was changed")
             if _primary(others[0])[0] == machine.redis_address:
                 click.echo("Moving the Redis primary to another host")
-                step(lambda: _fail_over(machine, others))
-            click.echo("Stopping Redis and its sentinel")
-            run("systemctl", "stop", "simpul-sentinel", "simpul-redis")
+                step(_handover(machine, others))
+            click.echo("Stopping Redis" if machine.is_in_group else "Stopping Redis and its sentinel")
+            run("systemctl", "stop", *reversed(machine.redis_units))
             step(lambda: _in_sync_obstacle(machine, others))
             # These steps may have outlasted the maintenance lock, and a voter may have failed meanwhile.
             step(lambda: safety.voters_obstacle(machine))
@@ -38,7 +41,8 @@ def stop(machine: Machine, wait_s: float) -> None:
 
 
 def start(machine: Machine, wait_s: float) -> None:
-    run("systemctl", "start", *(("simpul-redis", "simpul-sentinel") if machine.has_redis else ()), "simpul")
+    restore.require_no_mark()
+    run("systemctl", "start", *machine.redis_units, "simpul")
     if obstacle := wait_for(lambda: safety.node_obstacle(machine) or _own_redis_obstacle(machine), wait_s):
         raise Failure(f"{machine.name} is started, but not back yet: {obstacle}. See journalctl -u 'simpul*'")
     click.echo(f"{machine.name} is back in the cluster.")
@@ -60,6 +64,13 @@ def _replicas_obstacle(machine: Machine, url: str) -> str:
     if address == machine.redis_address:
         return str(view["risks"].get("replica_joining") or view["risks"].get("failover_loses", ""))
     return ""
+
+
+def _handover(machine: Machine, others: list[str]) -> Callable[[], str]:
+    """A function that moves the primary away from this host, and returns what is not done yet."""
+    if machine.is_in_group:
+        return partial(group_roles.fail_over, machine, others, request_id=uuid.uuid4().hex)
+    return partial(_fail_over, machine, others)
 
 
 def _sentinel_view() -> tuple[str, bool]:
@@ -100,6 +111,8 @@ def _leader_obstacle(machine: Machine, others: list[str]) -> str:
 def _own_redis_obstacle(machine: Machine) -> str:
     if not machine.has_redis:
         return ""
+    if machine.is_in_group:
+        return group_roles.sync_obstacle(machine.url, machine.redis_address)
     redis("-p", "26379", "PING")
     address, view = _primary(machine.url)
     if machine.redis_address not in (address, *view["in_sync"]):

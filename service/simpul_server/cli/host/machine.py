@@ -12,7 +12,8 @@ from typing import Self
 from simpul.common.saved_text import unquoted
 
 from simpul_server.cli.common import Failure, note
-from simpul_server.settings import config
+from simpul_server.cli.host.start_redis import flush
+from simpul_server.settings import config, redis_url
 from simpul_server.settings.config import Config
 from simpul_server.settings.definitions import SETTINGS
 
@@ -61,7 +62,23 @@ class Machine:
 
     @property
     def redis_address(self) -> str:
-        return f"{self.settings.peer_address.host}:6379"
+        return f"{self.address}:6379"
+
+    @property
+    def address(self) -> str:
+        return self.settings.peer_address.host
+
+    @property
+    def is_in_group(self) -> bool:
+        """Whether this host's Redis is a server of a replication group."""
+        return self.has_redis and redis_url.parse(self.settings.redis_url).topology is redis_url.Topology.GROUP
+
+    @property
+    def redis_units(self) -> tuple[str, ...]:
+        """In the order in which they start."""
+        if not self.has_redis:
+            return ()
+        return ("simpul-redis",) if self.is_in_group else ("simpul-redis", "simpul-sentinel")
 
 
 def run(*command: str | Path, timeout_s: float | None = None) -> str:
@@ -86,8 +103,23 @@ def redis(*words: str) -> str:
     return run(REDIS_CLI, "-e", *words, timeout_s=_REDIS_TIMEOUT_S)
 
 
-def redis_info() -> dict[str, str]:
-    return dict(line.partition(":")[::2] for line in redis("INFO").splitlines())
+def redis_info(*options: str) -> dict[str, str]:
+    return dict(line.partition(":")[::2] for line in redis(*options, "INFO").splitlines())
+
+
+def unit_property(unit: str, name: str) -> str:
+    return run("systemctl", "show", "--value", f"--property={name}", unit)
+
+
+def replace_file(path: Path, content: bytes, mode: int = 0o644) -> None:
+    """Writes a file in one step, which a power cut does not undo."""
+    scratch = path.with_suffix(".new")
+    scratch.touch(mode=0o600)
+    scratch.write_bytes(content)
+    scratch.chmod(mode)
+    flush(scratch)
+    scratch.replace(path)
+    flush(path.parent)
 
 
 def tolerate_failed_snapshots() -> None:

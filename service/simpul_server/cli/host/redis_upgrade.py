@@ -4,17 +4,26 @@ import shlex
 from pathlib import Path
 
 from simpul_server.cli.common import Failure, note
-from simpul_server.cli.host.machine import REDIS_FOLDER, Machine, redis, run, tolerate_failed_snapshots
+from simpul_server.cli.host.machine import (
+    REDIS_FOLDER,
+    Machine,
+    redis,
+    replace_file,
+    run,
+    tolerate_failed_snapshots,
+    unit_property,
+)
 from simpul_server.cli.host.redis_setup import LOG_AS_REDIS, START_SCRIPT, SYNC_AT_ONCE, RedisSetup, conf_text
-from simpul_server.cli.host.start_redis import PID_FILE, LocalRedis, flush
+from simpul_server.cli.host.redis_unit import UNIT
+from simpul_server.cli.host.start_redis import PID_FILE, LocalRedis
 from simpul_server.settings import redis_url
+from simpul_server.store.topology.group_view import START_OPTION
 
-UNIT = Path("/etc/systemd/system/simpul-redis.service")
 _CONF = REDIS_FOLDER / "redis.conf"
 _DIRECT_START = "\nExecStart=/usr/bin/redis-server /var/lib/simpul-redis/redis.conf\n"
 """The unit's line up to 0.9.0."""
-_RECORDER = "simpul-redis-offset"
-_UNTIL_REBOOT = Path("/run/systemd/system/simpul-redis.service.d/pid-file.conf")
+RECORDER = "simpul-redis-offset"
+UNTIL_REBOOT = Path("/run/systemd/system/simpul-redis.service.d/pid-file.conf")
 _DELETE_PID_FILE = f"""\
 [Service]
 ExecStopPost=/bin/sh -c '[ "$$EXIT_STATUS" != 0 ] || rm -f {REDIS_FOLDER / PID_FILE}'
@@ -25,13 +34,17 @@ def upgrade_redis(machine: Machine) -> None:
     """Can be repeated. A failure is only a warning, because the host still works as it did before."""
     tolerate_failed_snapshots()
     try:
+        if START_OPTION in _property("ExecStart"):
+            return  # a server of a replication group, or one that is about to join one, needs no script
+        if machine.is_in_group:
+            raise Failure(f"the start command in {UNIT.name} lacks `{START_OPTION}`")
         setup = _setup_of(machine)
-        _replace(Path(setup.shared_folder, START_SCRIPT.name), START_SCRIPT.read_bytes())
+        replace_file(Path(setup.shared_folder, START_SCRIPT.name), START_SCRIPT.read_bytes())
         _update_unit(setup, machine.redis_address)
         pid = _property("MainPID")
         is_running = pid != "0"
         if is_running and not (REDIS_FOLDER / PID_FILE).exists():
-            _protect_running_redis(setup, pid)
+            protect_running_redis(setup, pid)
         # Last, because without the script a quicker copy would make a loss more likely.
         _add_settings(is_running=is_running)
     except (Failure, OSError) as error:
@@ -55,20 +68,20 @@ def _update_unit(setup: RedisSetup, address: str) -> None:
     start = f"ExecStart={shlex.join(setup.redis_command(server))}"
     unit = UNIT.read_bytes()
     if _DIRECT_START.encode() in unit:
-        _replace(UNIT, unit.replace(_DIRECT_START.encode(), f"\n{start}\n{LOG_AS_REDIS}\n".encode()))
+        replace_file(UNIT, unit.replace(_DIRECT_START.encode(), f"\n{start}\n{LOG_AS_REDIS}\n".encode()))
     run("systemctl", "daemon-reload")
     if START_SCRIPT.name not in _property("ExecStart"):
         raise Failure(f"{UNIT.name} has a start command of your own. Base it on `{start}`")
 
 
-def _protect_running_redis(setup: RedisSetup, pid: str) -> None:
+def protect_running_redis(setup: RedisSetup, pid: str) -> None:
     """This Redis was started without the script. A transient unit records its offset and writes its pid file, and
     systemd deletes that file after a clean stop."""
-    _UNTIL_REBOOT.parent.mkdir(exist_ok=True)
-    _replace(_UNTIL_REBOOT, _DELETE_PID_FILE.encode())
+    UNTIL_REBOOT.parent.mkdir(exist_ok=True)
+    replace_file(UNTIL_REBOOT, _DELETE_PID_FILE.encode())
     run("systemctl", "daemon-reload")
     command = setup.script_command("record", "--write-pid-file", str(_CONF), pid)
-    run("systemd-run", f"--unit={_RECORDER}", "--collect", "--uid=redis", "--service-type=exec", *command)
+    run("systemd-run", f"--unit={RECORDER}", "--collect", "--uid=redis", "--service-type=exec", *command)
 
 
 def _add_settings(*, is_running: bool) -> None:
@@ -86,13 +99,4 @@ def _add_settings(*, is_running: bool) -> None:
 
 
 def _property(name: str) -> str:
-    return run("systemctl", "show", "--value", f"--property={name}", UNIT.name)
-
-
-def _replace(path: Path, content: bytes) -> None:
-    scratch = path.with_suffix(".new")
-    scratch.write_bytes(content)
-    scratch.chmod(0o644)
-    flush(scratch)
-    scratch.replace(path)
-    flush(path.parent)
+    return unit_property(UNIT.name, name)

@@ -55,6 +55,11 @@ def rollback(machine: Machine, wait_s: float, *, force: bool) -> None:
 
 def _require_readable_data(machine: Machine, release: Path) -> None:
     """Refuses a release that could never become ready."""
+    if machine.is_in_group and not any(release.glob("lib/*/site-packages/simpul_server/store/topology/group.py")):
+        raise Failure(
+            f"there is no way back to the release in {release}: it cannot read the Raft log of a cluster that has used "
+            "a replication group. Nothing was changed"
+        )
     for file in release.glob("lib/*/site-packages/simpul_server/_lua/layout.toml"):
         readable, layout = max(tomllib.loads(file.read_text(encoding="utf-8"))["reads"]), _data_layout(machine)
         if layout > readable:
