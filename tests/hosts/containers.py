@@ -82,6 +82,11 @@ class Container:
         wait_until(lambda: self.boots > boots, f"{self.address} to shut down", DEADLINE_S)
         self.wait_until_booted()
 
+    def change_address(self, address: str) -> None:
+        for change, value in (("del", self.address), ("add", address)):
+            output_of("ip", "-n", self._namespace, "addr", change, f"{value}/24", "dev", "eth0")
+        self.address = address
+
     def command(self, script: str) -> list[str]:
         """The command that runs a script as root in the container."""
         environment = ("HOME=/root", "LANG=C.UTF-8", "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin")

@@ -8,14 +8,16 @@ import re
 import shutil
 import zipfile
 from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
 from packaging.requirements import Requirement
 
+from simpul_server.cli.host.machine import REDIS_FOLDER
 from simpul_server.tls import private_authority
 from tests.harness.nodes.releases import COMMITS, Release
-from tests.harness.support import wait_until
+from tests.harness.support import require, wait_until
 from tests.hosts import image
 from tests.hosts.containers import Container
 from tests.hosts.crashes import (
@@ -29,6 +31,7 @@ from tests.hosts.crashes import (
     surviving_job,
 )
 from tests.hosts.password import REDIS_PORT, SENTINEL_PORT, accepted_passwords, change_password, current_password
+from tests.hosts.replacement import replace_last_host
 from tests.hosts.site import Site, bare_site, blocks, copy_work_tree
 
 pytestmark = pytest.mark.timeout(3600)
@@ -39,7 +42,15 @@ BUILD, UPGRADE, ACTIVATE = blocks("upgrade.md", "Upgrade three hosts")
 RENEW, INSTALL_CERTIFICATES = blocks("secure.md", "Renew certificates")
 STOP, START = blocks("nodes.md", "Take a host down")
 (BACK_UP,) = blocks("backup.md", "Back up three hosts")
-COPY_SNAPSHOT, REPLACE_DATA, START_REDIS = blocks("backup.md", "Restore Redis")
+COPY_SNAPSHOT, REPLACE_DATA, START_REDIS = blocks("backup.md", "Restore with Sentinel")
+PREPARE, SWAP, START_RESTORED, NAME_RESTORED = blocks("backup.md", "Restore a group")
+(UNDO,) = blocks("backup.md", "Undo the restore of a group")
+(ACCEPT_LOSS,) = blocks("install.md", "When a server of a group fails")
+(UPGRADE_REDIS,) = blocks("upgrade.md", "Upgrade Redis on three hosts")
+MAKE_PASSWORD, ADD_PASSWORD, USE_PASSWORD, REMOVE_OLD_PASSWORD = blocks("secure.md", "Change the password of Redis")
+PREPARE_CONVERSION, CONVERT, FINISH_CONVERSION = blocks("nodes.md", "Move from Sentinel to a group")
+OUTAGE_LEASE_S = 150
+"""For a lock that must outlast an interrupted procedure. After a power cut, new locks would wait for as long."""
 
 
 @pytest.fixture(scope="module")
@@ -53,15 +64,18 @@ def without_script(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="module")
+def last_without_group(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return Release(COMMITS["0.17.0"], tmp_path_factory.mktemp("last_without_group")).tree
+
+
+@pytest.fixture(scope="module")
 def new(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return copy_work_tree(tmp_path_factory.mktemp("new"))
 
 
 @pytest.fixture(scope="class")
-def site(
-    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, old: Path, without_script: Path, new: Path
-) -> Iterator[Site]:
-    image.prepare([old, without_script, new])
+def site(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+    image.prepare(map(request.getfixturevalue, ("old", "without_script", "last_without_group", "new")))
     folder = tmp_path_factory.mktemp("hosts")
     with bare_site(folder, image.FOLDER / "journals" / request.cls.__name__) as started:
         yield started
@@ -75,6 +89,25 @@ def on(host: Container, block: str) -> str:
 
 def node_process(host: Container) -> str:
     return host.run("systemctl show --value --property=MainPID simpul; readlink -f /opt/simpul")
+
+
+@contextmanager
+def unreachable_by_ssh(host: Container) -> Iterator[None]:
+    """Makes the manual's loops fail at this host."""
+    host.run("systemctl stop ssh")
+    try:
+        yield
+    finally:
+        host.run("systemctl reset-failed; systemctl start ssh")
+
+
+def assert_no_sentinel(site: Site) -> None:
+    for host in site.hosts:
+        assert (
+            host.run("find /etc/simpul /etc/systemd /var/lib -name '*simpul-sentinel*' -o -name start_redis.py") == ""
+        )
+        assert ":26379" not in host.run("ss -Hltn")
+    assert list(site.folder.glob("simpul-cluster/*/*sentinel*")) == []
 
 
 def issue_certificates(site: Site, days: float) -> None:
@@ -94,7 +127,7 @@ def expire_certificates_and_renew(site: Site) -> None:
     site.as_client("simpul queue publish expiry 1")
     issue_certificates(site, -0.01)
     for host in site.hosts:  # which ends the connections that were made before the expiry
-        host.run("systemctl restart simpul simpul-sentinel simpul-redis")
+        host.run("systemctl restart simpul simpul-redis" + ("" if site.is_group else " simpul-sentinel"))
     wait_until(lambda: "expired" in site.operate("! simpul status"), "the nodes to present expired certificates")
     site.operate(RENEW + INSTALL_CERTIFICATES)
     site.wait_until_healthy()
@@ -103,8 +136,13 @@ def expire_certificates_and_renew(site: Site) -> None:
         assert host.run("find /root /etc/simpul -name 'ca-key*'") == ""
 
 
-class TestInstalled:
+class InstalledHosts:
+    """What works in the same way with Sentinel and with a replication group."""
+
+    is_group: bool
+
     def test_guide_makes_a_cluster_with_tls_and_keys(self, site: Site, new: Path) -> None:
+        site.is_group = self.is_group
         output = site.install(new)
         assert "The cluster is ready." in output
         assert output.count("vm.overcommit_memory cannot be set here") in (0, 3)  # 0 where this machine has it set
@@ -137,33 +175,6 @@ class TestInstalled:
         lost.power_on()
         lost.wait_until_booted()
         site.wait_until_healthy()
-
-    @pytest.mark.parametrize("loses_all_data", [False, True])
-    def test_crashed_primary_returns_as_a_replica(self, site: Site, loses_all_data: bool) -> None:
-        crash_primary(site, loses_all_data=loses_all_data)
-
-    def test_clean_restart_of_the_primary_does_not_wait(self, site: Site) -> None:
-        restart_primary(site)
-
-    @pytest.mark.parametrize("order", ["primary stale current", "stale primary current", "current primary stale"])
-    def test_all_hosts_lose_power_while_a_replica_is_stale(self, site: Site, order: str) -> None:
-        primary = site.primary()
-        stale, current = (host for host in site.hosts if host is not primary)
-        hosts = {"primary": primary, "stale": stale, "current": current}
-        stale.run("systemctl stop simpul-redis")
-        with surviving_job(site, "outage"):
-            cut_power_at_once(site.hosts)
-            power_on_in_order([hosts[name] for name in order.split()])
-        assert "Starting as the primary: no replica" in start_script_log(primary)
-
-    def test_all_hosts_lose_power_and_the_primary_returns_last(self, site: Site) -> None:
-        primary = site.primary()
-        replicas = [host for host in site.hosts if host is not primary]
-        with surviving_job(site, "outage"):
-            cut_power_at_once(site.hosts)
-            power_on_in_order(replicas)
-            wait_until(lambda: "master" in map(role, replicas), "an election", 180)
-            power_on_in_order([primary])
 
     def test_each_host_is_rebooted_without_a_failed_request(self, site: Site, new: Path) -> None:
         generation, first = site.status()["generation"], site.primary()
@@ -218,6 +229,37 @@ class TestInstalled:
         host.run("rm /usr/local/bin/redis-check-rdb; systemctl start simpul-backup")
         wait_until(lambda: not site.warnings("backup"), "the warning to end")
 
+
+class TestInstalled(InstalledHosts):
+    is_group = False
+
+    @pytest.mark.parametrize("loses_all_data", [False, True])
+    def test_crashed_primary_returns_as_a_replica(self, site: Site, loses_all_data: bool) -> None:
+        crash_primary(site, loses_all_data=loses_all_data)
+
+    def test_clean_restart_of_the_primary_does_not_wait(self, site: Site) -> None:
+        restart_primary(site)
+
+    @pytest.mark.parametrize("order", ["primary stale current", "stale primary current", "current primary stale"])
+    def test_all_hosts_lose_power_while_a_replica_is_stale(self, site: Site, order: str) -> None:
+        primary = site.primary()
+        stale, current = (host for host in site.hosts if host is not primary)
+        hosts = {"primary": primary, "stale": stale, "current": current}
+        stale.run("systemctl stop simpul-redis")
+        with surviving_job(site, "outage"):
+            cut_power_at_once(site.hosts)
+            power_on_in_order([hosts[name] for name in order.split()])
+        assert "Starting as the primary: no replica" in start_script_log(primary)
+
+    def test_all_hosts_lose_power_and_the_primary_returns_last(self, site: Site) -> None:
+        primary = site.primary()
+        replicas = [host for host in site.hosts if host is not primary]
+        with surviving_job(site, "outage"):
+            cut_power_at_once(site.hosts)
+            power_on_in_order(replicas)
+            wait_until(lambda: "master" in map(role, replicas), "an election", 180)
+            power_on_in_order([primary])
+
     def test_restore_returns_to_the_backup(self, site: Site) -> None:
         site.as_client("simpul queue publish restored 1")
         assert re.search(r"API keys: [1-9]", site.type(BACK_UP))
@@ -259,6 +301,199 @@ class TestInstalled:
             for port in (REDIS_PORT, SENTINEL_PORT):
                 assert accepted_passwords(host, port, "", old_password, new_password) == [new_password]
             host.run("systemctl start simpul-backup")
+
+
+class TestGroup(InstalledHosts):
+    is_group = True
+
+    def test_hosts_have_no_sentinel_and_no_start_script(self, site: Site) -> None:
+        assert_no_sentinel(site)
+
+    @pytest.mark.parametrize("loses_all_data", [False, True])
+    def test_crashed_primary_returns_as_a_replica(self, site: Site, loses_all_data: bool) -> None:
+        host = site.primary()
+        with site.ledger("a crash of the primary"):
+            pid = redis_pid(host)
+            damage = f"rm -r {REDIS_FOLDER}/appendonlydir; " if loses_all_data else ""
+            host.run(f"kill -STOP {pid}; {damage}kill -KILL {pid}")
+            wait_until(lambda: role(host) == "slave", "Redis to start again")
+            site.wait_until_healthy()
+
+    def test_stop_is_refused_while_a_replica_is_down(self, site: Site) -> None:
+        primary = site.primary()
+        replica = next(host for host in site.hosts if host is not primary)
+        with site.ledger("a refused and a completed stop"):
+            replica.run("systemctl stop simpul-redis")
+            assert "without a replica that is in sync" in site.type(f"! {on(primary, STOP)}")
+            site.type(on(replica, START) + on(primary, STOP) + on(primary, STOP) + on(primary, START))
+        assert site.primary() is not primary
+
+    def test_all_hosts_lose_power_and_a_stale_replica_returns_first(self, site: Site) -> None:
+        primary = site.primary()
+        stale, current = (host for host in site.hosts if host is not primary)
+        stale.run("systemctl stop simpul-redis")
+        with surviving_job(site, "outage"):
+            cut_power_at_once(site.hosts)
+            power_on_in_order([stale, current, primary])
+
+    def test_group_waits_for_a_dead_host_until_the_operator_accepts_a_loss(self, site: Site) -> None:
+        dead = site.primary()
+        others = [host for host in site.hosts if host is not dead]
+        with surviving_job(site, "outage"):
+            cut_power_at_once(site.hosts)
+            power_on_in_order(others)
+            wait_until(lambda: site.status(others[0])["leader"], "a leader")
+            advice = f"Bring back {dead.address}:6379"
+            wait_until(lambda: advice in " ".join(site.operate("simpul status").split()), "the leader's advice")
+            site.operate(on(others[0], ACCEPT_LOSS))
+            power_on_in_order([dead])
+
+    def test_changed_password_survives_a_failed_step_and_a_restart(self, site: Site) -> None:
+        old_password, second = current_password(site.hosts[0]), site.hosts[1]
+        new_password = site.type(f"{MAKE_PASSWORD}echo $NEW").strip()
+        with site.ledger("a change of the password") as result:
+            for skipped_ahead in (USE_PASSWORD, REMOVE_OLD_PASSWORD):
+                site.type(f"NEW={new_password}\n! {{ {skipped_ahead} }}")
+            for block in (ADD_PASSWORD, USE_PASSWORD, REMOVE_OLD_PASSWORD):
+                with unreachable_by_ssh(second):
+                    site.type(f"NEW={new_password}\n! {{ {block} }}")
+                site.type(f"NEW={new_password}\n{block}")
+                site.type(on(second, STOP + START))
+        assert result["errors"] == 0
+        with surviving_job(site, "password"):
+            for host in site.hosts:
+                host.run("systemctl restart simpul-redis")
+        for host in site.hosts:
+            assert accepted_passwords(host, REDIS_PORT, "", old_password, new_password) == [new_password]
+            host.run("systemctl start simpul-backup")
+        site.type(f"! grep -r {old_password} simpul-cluster")
+
+    def test_interrupted_restore_returns_to_the_backup_and_can_be_undone(self, site: Site) -> None:
+        first, _, last = site.hosts
+        site.as_client("simpul queue publish restored 1")
+        site.type(BACK_UP)
+        site.operate("simpul redis failover && simpul redis wait")  # the snapshot is then of an earlier generation
+        site.as_client("simpul queue publish restored 2")
+        with site.ledger("a restore", lease_s=OUTAGE_LEASE_S, may_lose=True):
+            assert "cannot load the snapshot" in site.type(f"! {PREPARE.replace('redis.rdb', 'cluster.json')}")
+            assert "is not prepared" in site.type(f"! {SWAP}")
+            site.type(PREPARE)
+            with unreachable_by_ssh(last):
+                site.type(f"! {SWAP}")
+            assert f"the Redis of {last.address} still runs" in site.type(f"! {START_RESTORED}")
+            first.reboot()
+            last.reboot()
+            assert [role(host) in ("master", "slave") for host in site.hosts] == [False, False, False]
+            assert "still has its data" in last.run("! simpul host restore start")
+            assert "restore of this host's Redis is unfinished" in last.run("! simpul host start")
+            site.operate(SWAP + START_RESTORED + START_RESTORED + NAME_RESTORED)
+        assert site.as_client("simpul queue consume restored --max 5") == "1\n"
+
+        with unreachable_by_ssh(last):
+            site.type(f"! {UNDO}")
+        site.operate(f"{UNDO}{START_RESTORED}simpul redis wait")
+        site.wait_until_healthy()
+        assert site.as_client("simpul queue consume restored --max 5").split() == ["1", "2"]
+
+    def test_new_nodes_adopt_a_restored_group(self, site: Site) -> None:
+        site.as_client("simpul queue publish adopted 1")
+        site.type(BACK_UP)
+        site.as_client("simpul queue publish adopted 2")
+        old_id = json.loads((site.folder / "backup/cluster.json").read_text())["cluster_id"]
+        for script in ("systemctl stop simpul; mkdir old; mv /var/lib/simpul/* old", "systemctl start simpul"):
+            for host in site.hosts:
+                host.run(script)
+        site.type(PREPARE + SWAP + START_RESTORED)
+        wait_until(lambda: all("cluster_foreign" in site.get("/readyz", host) for host in site.hosts), "a new cluster")
+        site.operate(f"simpul adopt {old_id} --quarantine-ms 0\nsimpul cluster import backup/cluster.json")
+        site.wait_until_healthy()
+        assert site.as_client("simpul queue consume adopted --max 5") == "1\n"
+
+    def test_redis_is_upgraded_after_a_failed_attempt(self, site: Site) -> None:
+        """The image has one version of Debian's package, so a stand-in for apt-get installs Redis 8."""
+        newer = Path(require("redis-8")).parents[1]
+        site.operate("simpul redis failover 10.0.0.3:6379 && simpul redis wait")
+        for host in site.hosts:
+            shutil.copytree(newer, host.root / "opt/redis-8", symlinks=True)
+            host.run("ln -s /bin/false /usr/local/bin/apt-get")
+        with site.ledger("an upgrade of Redis") as result:
+            site.type(f"! {UPGRADE_REDIS}")
+            site.type(START)
+            for host in site.hosts:
+                install = "#!/bin/sh\nln -sf /opt/redis-8/bin/redis-server /opt/redis-8/bin/redis-check-rdb /usr/bin"
+                host.run(f"cd /usr/local/bin; rm apt-get; echo '{install}' > apt-get; chmod +x apt-get")
+            site.type(UPGRADE_REDIS)
+        assert result["errors"] == 0
+        assert [server["version"][:8] for server in site.status()["redis_group"]] == 3 * ["redis 8."]
+        for host in site.hosts:
+            host.run("rm /usr/local/bin/apt-get")
+
+    def test_power_cut_of_the_primary_host_loses_no_acknowledged_message(self, site: Site) -> None:
+        for _ in range(3):
+            site.wait_until_healthy()
+            host = site.primary()
+            with site.ledger(f"a power cut of the primary's host {host.address}"):
+                host.cut_power()
+            power_on_in_order([host])
+
+
+class TestConvertedFrom0170:
+    def test_hosts_with_sentinel_are_upgraded(self, site: Site, last_without_group: Path, new: Path) -> None:
+        site.install(last_without_group)
+        site.type(f"! {{ {PREPARE_CONVERSION} }}")
+        site.check_out(new)
+        site.type(BUILD + UPGRADE + ACTIVATE)
+        site.wait_until_healthy()
+
+    def test_prepared_hosts_survive_a_crash_under_sentinel(self, site: Site) -> None:
+        assert "still runs" in site.hosts[0].run("! simpul host convert switch --failover simpul")
+        with unreachable_by_ssh(site.hosts[2]):
+            site.type(f"! {{ {PREPARE_CONVERSION} }}")
+        site.type(PREPARE_CONVERSION)
+        host = site.primary()
+        with site.ledger("a crash of a prepared primary", lease_s=OUTAGE_LEASE_S):
+            host.run(f"kill -KILL {redis_pid(host)}")
+            wait_until(lambda: site.get("/cluster").count(f'"{host.address}:6379":{{') == 0, "a failover", 180)
+            site.wait_until_healthy()
+
+    def test_move_to_a_group_keeps_redis_running_with_messages_and_locks(self, site: Site) -> None:
+        processes = list(map(redis_pid, site.hosts))
+        with site.ledger("the move to a group", lease_s=OUTAGE_LEASE_S):
+            site.operate(PREPARE_CONVERSION + CONVERT)
+            site.is_group = True
+            assert "was a primary before the cluster chose it" in site.get("/cluster")
+            site.operate(FINISH_CONVERSION)
+        assert list(map(redis_pid, site.hosts)) == processes
+        assert "was a primary before the cluster chose it" not in site.get("/cluster")
+        assert_no_sentinel(site)
+        assert "has used a replication group" in site.hosts[1].run("! simpul host rollback")
+
+    @pytest.mark.parametrize("address", ["10.77.0.3", "10.77.0.9"])
+    def test_lost_host_is_replaced_from_the_converted_folder(self, site: Site, address: str) -> None:
+        with site.ledger(f"a replacement at {address}"):
+            replace_last_host(site, address)
+        site.wait_until_healthy()
+
+    def test_interrupted_move_back_to_sentinel_is_finished_and_survives_a_crash(self, site: Site) -> None:
+        last = site.hosts[2]
+        back = (PREPARE_CONVERSION + CONVERT).replace("=simpul", "=sentinel").replace("10.0.0.3", last.address)
+        with site.ledger("an interrupted move back to Sentinel", lease_s=OUTAGE_LEASE_S):
+            last.run("ln -s /bin/false /usr/local/bin/systemd-run")
+            assert "systemd-run" in site.operate(f"! {{ {back} }}")
+            last.run("rm /usr/local/bin/systemd-run")
+            site.operate(back)
+            site.is_group = False
+            site.wait_until_healthy()
+        crash_primary(site)
+
+    def test_restored_sentinels_work_through_a_renewal_and_a_reboot(self, site: Site) -> None:
+        host = site.primary()
+        site.operate(RENEW + INSTALL_CERTIFICATES.replace("10.0.0.3", site.hosts[2].address).replace("n3", "n4"))
+        site.wait_until_healthy()
+        with site.ledger("a reboot with Sentinel"):
+            site.type(on(host, STOP))
+            host.reboot()
+            site.type(on(host, START))
 
 
 class TestUpgradedFrom050:

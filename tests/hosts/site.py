@@ -41,6 +41,8 @@ def copy_work_tree(target: Path) -> Path:
 
 class Site:
     def __init__(self, hosts: list[Container], workstation: Container) -> None:
+        self.is_group = False
+        """Whether the Redis servers are a replication group. Set it before `install`."""
         self.hosts = hosts
         self.workstation = workstation
         self.folder = workstation.root / "root/simpul"
@@ -55,7 +57,8 @@ class Site:
     def install(self, checkout: Path) -> str:
         """Follows the guide of this checkout, and returns the output."""
         self.check_out(checkout)
-        output = self.type("".join(blocks("install.md", step, checkout)[0] for step in INSTALL_STEPS))
+        guide = "".join(blocks("install.md", step, checkout)[0] for step in INSTALL_STEPS)
+        output = self.type(guide.replace("simpul init", "simpul init --failover simpul") if self.is_group else guide)
         self.operate("simpul keys create tests --allow lock:use: --allow cache:write: --allow cache:read: "
                      "--allow queue:publish: --allow queue:consume: > key")  # fmt: skip
         self.wait_until_healthy()
@@ -89,17 +92,22 @@ class Site:
         return next(host for host in self.hosts if address == f"{host.address}:6379")
 
     def wait_until_healthy(self) -> None:
-        """Every node works, both replicas are in sync, and each sentinel could promote either."""
+        """Every node works, both replicas are in sync, and a failover could promote either."""
+
+        def can_fail_over(host: Container, status: dict[str, Any]) -> bool:
+            if self.is_group:
+                return sorted(server["state"] for server in status["redis_group"]) == ["in_sync", "in_sync", "primary"]
+            lines = host.attempt("simpul-redis-cli -p 26379 sentinel master simpul").stdout.splitlines()
+            sentinel = dict(zip(lines[::2], lines[1::2], strict=False))
+            return (sentinel.get("num-slaves"), sentinel.get("num-other-sentinels")) == ("2", "2")
 
         def is_healthy(host: Container) -> bool:
             status = json.loads(self.get("/cluster", host) or "{}")
             views = list(status.get("redis", {}).values())
-            lines = host.attempt("simpul-redis-cli -p 26379 sentinel master simpul").stdout.splitlines()
-            sentinel = dict(zip(lines[::2], lines[1::2], strict=False))
             return (
                 status.get("wrong") == []
                 and all(len(view["in_sync"]) == 2 and "replica_joining" not in view["risks"] for view in views)
-                and (sentinel.get("num-slaves"), sentinel.get("num-other-sentinels")) == ("2", "2")
+                and can_fail_over(host, status)
             )
 
         wait_until(lambda: all(map(is_healthy, self.hosts)), "a healthy cluster", 300)
@@ -108,10 +116,27 @@ class Site:
     def load(self, client_source: Path) -> Iterator[None]:
         """Runs load.py throughout the block. It must see no error."""
         shutil.copytree(client_source / "simpul", self.folder / "load/simpul", dirs_exist_ok=True)
-        shutil.copy(Path(__file__).with_name("load.py"), self.folder / "load")
+        with self._program("load"):
+            yield
+
+    @contextmanager
+    def ledger(self, about: str, *, lease_s: float = 30, may_lose: bool = False) -> Iterator[dict[str, Any]]:
+        """Runs ledger.py throughout the block, and prints its result. The yielded dictionary gets that at the end."""
+        result: dict[str, Any] = {}
+        with self._program("ledger", str(lease_s)):
+            yield result
+        result.update(json.loads((self.folder / "ledger.log").read_text().splitlines()[-1]))
+        print(f"{about}: {result}")
+        assert may_lose or result["lost"] == 0
+
+    @contextmanager
+    def _program(self, name: str, *arguments: str) -> Iterator[None]:
+        """Runs a program of this folder, which prints a line for each round, and ends when the file `stop` appears."""
+        (self.folder / name).mkdir(exist_ok=True)
+        shutil.copy(Path(__file__).with_name(f"{name}.py"), self.folder / name)
         (self.folder / "stop").unlink(missing_ok=True)
-        log = self.folder / "load.log"
-        script = "cd simpul; . simpul-cluster/operator.env; SIMPUL_KEY=$(cat key) exec .venv/bin/python load/load.py"
+        log, command = self.folder / f"{name}.log", f".venv/bin/python {name}/{name}.py {' '.join(arguments)}"
+        script = f"cd simpul; . simpul-cluster/operator.env; SIMPUL_KEY=$(cat key) exec {command}"
 
         def wait_for_rounds() -> None:
             wanted = log.read_text().count("\n") + 5

@@ -108,6 +108,23 @@ def test_redis_settings_of_the_manual_are_those_that_init_writes(tmp_path: Path)
     assert set(shown.splitlines()) <= set((out / "n1/redis.conf").read_text().splitlines())
 
 
+def test_group_has_no_sentinel_and_its_servers_start_unassigned(tmp_path: Path) -> None:
+    _init(out := tmp_path / "cluster", *HOSTS, "--failover", "simpul")
+    texts = {path.name: path.read_text() for path in (out / "n2").iterdir() if path.suffix != ".pem"}
+    assert [name for name, text in texts.items() if "sentinel" in name + text or "start_redis" in name + text] == []
+    assert "redis.conf --replicaof 127.0.0.1 0\n" in texts["simpul-redis.service"]
+    assert "replicaof" not in texts["redis.conf"]
+    script = 'sh -n install.sh && . ./node.env && printf %s "$REDIS_URL"'
+    url = parse(subprocess.check_output(["sh", "-c", script], cwd=out / "n2", text=True))
+    assert (url.topology.value, url.is_tls, url.seeds) == ("group", True, tuple(f"{host}:6379" for host in HOSTS))
+
+
+def test_failover_is_refused_with_a_redis_of_the_user(tmp_path: Path) -> None:
+    result = _init(out := tmp_path / "cluster", *HOSTS, "--failover", "simpul", "--redis-url", "redis://127.0.0.9")
+    assert (result.exit_code, out.exists()) == (2, False)
+    assert "--failover has no effect" in result.output
+
+
 def test_five_hosts_need_three_sentinels_for_a_failover(tmp_path: Path) -> None:
     _init(out := tmp_path / "cluster", *HOSTS, "127.0.0.4", "127.0.0.5")
     assert "sentinel monitor simpul 127.0.0.1 6379 3\n" in (out / "n5/sentinel.conf").read_text()
