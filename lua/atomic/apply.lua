@@ -254,7 +254,7 @@ for _, topic in ipairs(topics) do
   end
   for _, operation in ipairs(topic.publishes) do
     -- Register the topic in the partition's index of topics, if it is new.
-    Queue.list(queue)
+    Queue.index(queue)
     if operation.message.has_options then
       -- From now on, scripts must not take the fast paths that ignore the options of messages.
       Queue.mark_special(queue)

@@ -26,11 +26,11 @@ function Idempotency.find_outcome(outcome, fingerprint)
 end
 
 -- Stores `reply` for `keep_ms`, and returns it. Call this only if the request changed something, because a refused request should
--- be evaluated again when it is retried. `caller` is stored too, if given. For a lock, it identifies the attempt that received the
+-- be evaluated again when it is retried. A lock also stores `attempt_id`, which identifies the attempt that received the
 -- grant. A rate limit passes a time in its place (see the end of this file).
-function Idempotency.keep_outcome(outcome, fingerprint, keep_ms, reply, caller)
+function Idempotency.keep_outcome(outcome, fingerprint, keep_ms, reply, attempt_id)
   if fingerprint ~= "" then
-    redis.call("SET", outcome, cmsgpack.pack({ fingerprint, reply, caller ~= "" and caller or nil }), "PX", keep_ms)
+    redis.call("SET", outcome, cmsgpack.pack({ fingerprint, reply, attempt_id ~= "" and attempt_id or nil }), "PX", keep_ms)
   end
   return reply
 end
@@ -47,11 +47,11 @@ function Idempotency.begin_request(installed, fence, outcome, fingerprint)
 end
 
 -- The positions of the further values of an outcome.
--- After a lock grant: the callers that received the grant (see lock/lib/reply_recipients).
-Idempotency.callers_at = 3
--- After a delivery of messages: how often the reply was sent again, and the callers that did not receive it (see
+-- After a lock grant: the ids of the attempts that received the grant (see lock/lib/reply_recipients).
+Idempotency.attempt_ids_at = 3
+-- After a delivery of messages: how often the reply was sent again, and the ids of the attempts that did not receive it (see
 -- queue.undeliver).
-Idempotency.repeats_at, Idempotency.callers_gone_at = 3, 4
+Idempotency.repeats_at, Idempotency.lost_attempt_ids_at = 3, 4
 -- After an admission by a rate limit: the time of the admission (see cache/lib/admission).
 Idempotency.admitted_at = 3
 

@@ -12,7 +12,7 @@ function Memory.ignore_maxmemory(key)
 end
 
 -- Calls ignore_maxmemory if a lock's lease is short. Such a lease frees its memory soon, so a full Redis may grant it.
-function Memory.ignore_maxmemory_if_short(key, ttl_ms)
+function Memory.ignore_maxmemory_for_short_lease(key, ttl_ms)
   if ttl_ms - Limits.lease_ms_short <= 0 then
     Memory.ignore_maxmemory(key)
   end

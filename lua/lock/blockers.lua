@@ -19,7 +19,7 @@ local Clock = require("lib.clock")
 local Hold = require("lock.lib.hold")
 local WaitQueue = require("lock.lib.wait_queue")
 
-local lock, now_ms, holders = KEYS.wait_queue, Clock.now_ms(), {}
+local lock, now_ms, holders = KEYS.lock, Clock.now_ms(), {}
 local cursor, after, shown_max = ARGV.cursor, ARGV.after, 1000
 local next_cursor, next_after, semaphore_limit, waiters = "", "", WaitQueue.waiting_limit(lock) or 0, {}
 

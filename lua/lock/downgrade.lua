@@ -1,6 +1,6 @@
 --- lock.downgrade: convert an exclusive hold to a shared one, and notify the readers at the head of the queue.
 -- Promises: the lock is held without a gap. The hold keeps its token and the remaining time of its lease.
--- KEYS: fence wait_queue lock_events outcome?
+-- KEYS: fence lock lock_events outcome?
 -- ARGV:
 --   owner: holder of the lock
 --   token: token of the exclusive hold
@@ -33,7 +33,7 @@ refusal = Tokens.refuse_unproven(ARGV.token, ARGV.fence, KEYS.tokens)
 if refusal then
   return refusal
 end
-local lock, owner, now_ms = KEYS.wait_queue, ARGV.owner, Clock.now_ms()
+local lock, owner, now_ms = KEYS.lock, ARGV.owner, Clock.now_ms()
 local own = Hold.find(lock, owner)
 if not own then
   return { LOCK_NOT_HELD }

@@ -1,7 +1,7 @@
 --- lock.end_deadlocked_wait: end one wait that is part of a deadlock, and send the reason to its node.
 -- Promises: the wait ends only if the request still has the same score in the queue, and the same hold or waiting request still
 --   blocks it. A request that was granted meanwhile is never ended. The next request in the queue gets the lock if there is room.
--- KEYS: fence wait_queue lock_events
+-- KEYS: fence lock lock_events
 -- ARGV:
 --   waiter: id of the waiting request, hexadecimal
 --   place: its score in the queue, from lock.blockers
@@ -20,7 +20,7 @@ local Hold = require("lock.lib.hold")
 local Turns = require("lock.lib.turns")
 local WaitQueue = require("lock.lib.wait_queue")
 
-local lock, now_ms = KEYS.wait_queue, Clock.now_ms()
+local lock, now_ms = KEYS.lock, Clock.now_ms()
 local waiter, score, blocker, token, why, wake_channel =
   ARGV.waiter, ARGV.place, ARGV.blocker, ARGV.token, ARGV.why, ARGV.wake_channel
 -- Whether the request is in the queue, and the session of its node has not expired (see lock/lib/wait_queue).

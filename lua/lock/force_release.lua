@@ -1,7 +1,7 @@
 --- lock.force_release: end holds on an operator's behalf, and give the lock to the next request in the queue.
 -- Promises: only the holds named by owner and token end, even if an upgrade has given them another token since. The request
 --   that has waited longest gets the lock, and its node is notified.
--- KEYS: fence wait_queue lock_events
+-- KEYS: fence lock lock_events
 -- ARGV:
 --   reason: the operator's reason, as text
 --   owner+: holder of the lock
@@ -15,7 +15,7 @@ local Events = require("lock.lib.events")
 local Hold = require("lock.lib.hold")
 local Turns = require("lock.lib.turns")
 
-local lock, holds_max = KEYS.wait_queue, 100
+local lock, holds_max = KEYS.lock, 100
 local ended, ended_mode, changed = 0, nil, {}
 
 for at = FIRST.owner, math.min(#ARGV, FIRST.owner + 2 * holds_max - 1), 2 do

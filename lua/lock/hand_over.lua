@@ -1,7 +1,7 @@
 --- lock.hand_over: after a hold has ended, notify the next request in the queue, or report how long the lock is still held.
 -- Promises: the same as lock.release, but it ends no hold. Nodes that would check the lock only after it becomes free are notified
 --   to check earlier.
--- KEYS: fence wait_queue
+-- KEYS: fence lock
 -- Replies:
 --   OK left_ms waiters: check again after left_ms, when the hold or the turn that blocks the next request ends. waiters is the
 --     number of waiting requests
@@ -16,7 +16,7 @@ local Tokens = require("lib.tokens")
 local Hold = require("lock.lib.hold")
 local Turns = require("lock.lib.turns")
 
-local lock, wake_channel = KEYS.wait_queue, ARGV.wake_channel
+local lock, wake_channel = KEYS.lock, ARGV.wake_channel
 local begins_in_ms = Tokens.grants_begin_in_ms(redis.call("GET", lock.tokens), CounterLoss.first_count(ARGV.fence))
 if not begins_in_ms then
   return { FENCE_MISSING }

@@ -40,7 +40,7 @@ if (token or not hold) and tonumber(counter or nil) and redis.call("EXISTS", KEY
   return { OK, "exclusive", 0, 1, 0, {}, 0, holder, token, redis.call("PTTL", KEYS.hold), "" }
 end
 
-local lock, bytes_max, waiters = KEYS.wait_queue, tonumber(ARGV.bytes_max), {}
+local lock, bytes_max, waiters = KEYS.lock, tonumber(ARGV.bytes_max), {}
 local now_ms = Clock.now_ms()
 local mode, limit, count, holders = DescribeHolders.list(lock, now_ms, bytes_max > 0 and bytes_max or math.huge)
 local page = redis.call("ZRANGE", lock.waiters, 0, Limits.lock_waiters_shown_max - 1, "WITHSCORES")

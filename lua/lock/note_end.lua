@@ -20,7 +20,7 @@ local Events = require("lock.lib.events")
 local Hold = require("lock.lib.hold")
 local Lease = require("lock.lib.lease")
 
-local lock, lock_events, owner, token = KEYS.wait_queue, KEYS.lock_events, ARGV.owner, ARGV.token
+local lock, lock_events, owner, token = KEYS.lock, KEYS.lock_events, ARGV.owner, ARGV.token
 local own = Hold.find(lock, owner)
 if own and own.token == token then
   return { OK, math.max(1, Lease.left_ms(lock, own)) }

@@ -2,7 +2,8 @@
 -- Promises: each lease is extended to ttl_ms from now, but not beyond its maximum hold time. No lease is shortened. If one hold
 --   has ended, it stays ended and no lease changes. A token from before an upgrade is accepted, and the reply has the current
 --   one.
--- KEYS: fence hold readers reader_holds tokens lock_events ended_holds outcome? locks
+-- KEYS: fence hold readers reader_holds tokens lock_events ended_holds outcome?
+--     other_hold+ other_readers+ other_reader_holds+ other_waiters+ other_waiter_info+
 -- ARGV:
 --   owner: owner of the holds
 --   tokens: token of the hold on each lock, separated by spaces
@@ -79,7 +80,7 @@ local refusal = not is_proven and Tokens.refuse_unproven(math.min(unpack(tokens)
 if refusal then
   return refusal
 end
-local locks = MultiLock.locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold)
+local locks = MultiLock.locks_from(KEYS.lock, KEYS, FIRST.other_hold)
 local own_holds, codes = {}, {}
 local is_lost = false
 local shortest_left_ms = math.huge -- the least that any hold has left of its maximum hold time

@@ -2,7 +2,7 @@
 -- Promises: the exclusive hold has a new token, higher than all earlier ones, and ends no sooner than the shared one would
 --   have. Until the upgrade, the shared hold stays, and no further reader gets in. Only one upgrade of a lock can wait at a
 --   time: two would wait for each other.
--- KEYS: fence wait_queue lock_events outcome?
+-- KEYS: fence lock lock_events outcome?
 -- ARGV:
 --   owner: owner of the shared hold
 --   token: token of the shared hold
@@ -52,7 +52,7 @@ local begins_in_ms = Tokens.grants_begin_in_ms(counter, ARGV.highest_token)
 if not begins_in_ms then
   return { FENCE_MISSING }
 end
-local lock = KEYS.wait_queue
+local lock = KEYS.lock
 local owner, waiter = ARGV.owner, ARGV.waiter
 local now_ms = Clock.now_ms()
 local own = Hold.find(lock, owner)

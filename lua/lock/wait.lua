@@ -1,8 +1,9 @@
 --- lock.wait: take locks of a partition, all or none, or wait in their queues until it is the request's turn in all.
 -- Promises: requests are served in the order of their arrival, in any mode and through any node. A request is in all its queues
---   or in none. If it was retried, its last caller gets the locks. Two requests have the same order in all queues that they
+--   or in none. If it was retried, its last attempt gets the locks. Two requests have the same order in all queues that they
 --   share, so they never wait for each other.
--- KEYS: fence wait_queue lock_events outcome? locks
+-- KEYS: fence lock lock_events outcome?
+--     other_hold+ other_readers+ other_reader_holds+ other_waiters+ other_waiter_info+
 -- ARGV:
 --   owner: owner string of the request
 --   ttl_ms: length of the lease, ms
@@ -13,7 +14,8 @@
 --   highest_token: highest token of this partition that the caller knows, or the first number of the generation
 --   mode?: shared or semaphore, empty = exclusive
 --   detail?: further options (see lock/lib/grant), empty = a plain lock
---   caller?: id of this attempt, hexadecimal (see lock/lib/reply_recipients); empty without a request id
+--   caller?: the attempt id, which distinguishes a request from its retries, hexadecimal (see lock/lib/reply_recipients);
+--     empty without a request id
 --   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/eviction_guard)
 -- Replies:
 --   OK (from lock/lib/grant): the locks are granted. The reply has each lock's fencing token
@@ -53,14 +55,14 @@ refusal = refusal or TimeBound.refusal(ARGV.latest_ms)
 if refusal then
   return refusal
 end
-Memory.ignore_maxmemory_if_short(KEYS.tokens, ARGV.ttl_ms)
+Memory.ignore_maxmemory_for_short_lease(KEYS.tokens, ARGV.ttl_ms)
 
 -- The fast paths for one exclusive lock without options: the request claims it in its turn, or joins the queue. They come first
 -- because defining the general path's functions costs more than a whole fast path.
 local may_grant = counter and #counter == #ARGV.highest_token and counter > ARGV.highest_token -- inlines PlainGrant.may_grant
 local is_plain = may_grant and not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
 if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0 then
-  local lock = KEYS.wait_queue
+  local lock = KEYS.lock
   local waiter = ARGV.waiter
   local hold = redis.call("GET", KEYS.hold)
   local now_ms = Clock.now_ms()
@@ -99,7 +101,7 @@ local begins_in_ms = Tokens.grants_begin_in_ms(counter, ARGV.highest_token)
 if not begins_in_ms then
   return { FENCE_MISSING }
 end
-local locks = MultiLock.locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold, ARGV.guard)
+local locks = MultiLock.locks_from(KEYS.lock, KEYS, FIRST.other_hold, ARGV.guard)
 local now_ms = Clock.now_ms()
 local owner = ARGV.owner
 local mode = ARGV.mode == "" and "exclusive" or ARGV.mode

@@ -1,14 +1,15 @@
 --- lock.withdraw: remove an abandoned request from the wait queues, and release the locks that were granted to it.
--- Promises: only a request of this session leaves the queues. A grant is undone only if no other caller received it, and the
+-- Promises: only a request of this session leaves the queues. A grant is undone only if no other attempt received it, and the
 --   owner does not rely on it. The request that has waited longest for each lock is next.
--- KEYS: fence wait_queue lock_events outcome? locks
+-- KEYS: fence lock lock_events outcome?
+--     other_hold+ other_readers+ other_reader_holds+ other_waiters+ other_waiter_info+
 -- ARGV:
 --   owner: owner string of the request
 --   waiter: id of the waiting request, hexadecimal
 --   session: session of the node, hexadecimal
 --   tokens?: token of each granted hold, separated by spaces; empty = they are not known
 --   holds=0: the count of a re-entrant hold just after this request's grant; needed only without a request id
---   caller?: id of the attempt that has disconnected, hexadecimal; empty without a request id
+--   caller?: the attempt id of the request that has disconnected, hexadecimal; empty without a request id
 -- Replies:
 --   OK locks[position outcome:text holds long_token:digits]: for each lock, the request's position in the queue (from 1, 0 = it
 --     did not wait), and the result for its hold as in lock.release
@@ -42,7 +43,7 @@ if late then
   return late
 end
 local fence, owner, waiter, wake_channel = ARGV.fence, ARGV.owner, ARGV.waiter, ARGV.wake_channel
-local locks = MultiLock.locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold)
+local locks = MultiLock.locks_from(KEYS.lock, KEYS, FIRST.other_hold)
 local tokens = MultiLock.tokens_from(ARGV.tokens)
 
 -- Whether the owner relies on the hold with this token, as in the last two exceptions above. `holds` is the re-entrant count just

@@ -139,7 +139,6 @@ OTHER_WORDS = {
     "tool_calls",  # of OpenAI
     "key_strict_fifo",  # of pg-boss
     "remove_keys",  # defined in an example of shared-redis.md
-    "wait_queue",  # a group of keys in lua/keys.toml
     "ignore_maxmemory",  # a function of lua/lib/memory.lua
     *("stop_grace_period", "COMPOSE_PROJECT_NAME"),  # of Compose
     "OLD_NAME",  # a shell variable in the chart's restore

@@ -75,16 +75,16 @@ end
 
 -- Grants all locks, and returns the reply. `now_ms` and `reentered` are the results of AcquireLocks.check.
 function AcquireLocks.grant(locks, request, now_ms, reentered, events)
-  Memory.ignore_maxmemory_if_short(locks[1].tokens, request.ttl_ms)
+  Memory.ignore_maxmemory_for_short_lease(locks[1].tokens, request.ttl_ms)
   return Grant.to_owner(locks, request.owner, request.mode, request.ttl_ms, request.options, now_ms, events, reentered)
 end
 
 -- Returns the reply to the retry of a request that was granted. `first_reply` is the stored one.
-function AcquireLocks.repeat_reply(locks, first_reply, owner, proven, fence, outcome, caller)
+function AcquireLocks.repeat_reply(locks, first_reply, owner, proven, fence, outcome, attempt_id)
   local now_ms = Clock.now_ms()
   Memory.ignore_maxmemory(locks[1].tokens)
   local is_proven = Tokens.is_proven(proven, fence)
-  return Grant.repeat_reply(locks, first_reply, owner, fence, outcome, caller, now_ms, is_proven)
+  return Grant.repeat_reply(locks, first_reply, owner, fence, outcome, attempt_id, now_ms, is_proven)
 end
 
 return AcquireLocks

@@ -138,8 +138,8 @@ end
 
 -- Builds the reply to the retry of a request that was granted. `granted` is the stored first reply, which may be out of date:
 -- leases have run down, and an upgrade may have changed a token. So this returns the holds as they are now, or LOCK_RELEASED if
--- one has ended. On success it records `caller` as a recipient of the grant. `is_trusted` is the result of Tokens.is_proven.
-function Grant.repeat_reply(locks, granted, owner, fence, outcome, caller, now_ms, is_trusted)
+-- one has ended. On success it records `attempt_id` as a recipient of the grant. `is_trusted` is the result of Tokens.is_proven.
+function Grant.repeat_reply(locks, granted, owner, fence, outcome, attempt_id, now_ms, is_trusted)
   -- The tokens of one grant have the same generation, so it is enough to check the first.
   local refusal = not is_trusted and Tokens.refuse_unproven(Grant.token_in(granted, 1), fence, locks[1].tokens)
   if refusal then
@@ -155,7 +155,7 @@ function Grant.repeat_reply(locks, granted, owner, fence, outcome, caller, now_m
     own.expires_in_ms = Lease.left_ms(lock, own)
     own_holds[number] = own
   end
-  ReplyRecipients.add(outcome, caller)
+  ReplyRecipients.add(outcome, attempt_id)
   return Grant.reply_of_holds(own_holds, now_ms)
 end
 

@@ -1,5 +1,5 @@
 -- Reads the arguments of a request that acquires, renews or releases several locks of a partition together. In a script's header,
--- the first lock has the usual Redis keys, and the group `locks` (see keys.toml) repeats for each further lock.
+-- the first lock has the usual Redis keys, and the five keys from `other_hold` on repeat for each further lock.
 local Limits = require("limits")
 
 local MultiLock = {}

@@ -19,7 +19,7 @@ local function write_hold(hold, tokens, counter, owner, ttl_ms)
   local next_counter = redis.pcall("INCR", tokens)
   if type(next_counter) == "table" then -- rare
     -- INCR has failed, probably because Redis is above maxmemory. The second attempt raises any error that remains.
-    Memory.ignore_maxmemory_if_short(tokens, ttl_ms)
+    Memory.ignore_maxmemory_for_short_lease(tokens, ttl_ms)
     next_counter = redis.call("INCR", tokens)
   end
   -- Redis keeps the hold a little longer than the lease, in case its clock is faster than the holder's. This is Lease.redis_ms.

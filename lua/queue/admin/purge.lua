@@ -188,7 +188,7 @@ local function purge_topic()
   end
   redis.call("UNLINK", queue.messages, queue.settings, queue.expiring, queue.keys_in_flight, queue.seen, queue.removed, queue.flow)
   redis.call("ZREM", queue.due, queue.ready)
-  queue.packed_settings, queue.is_listed = nil, nil
+  queue.packed_settings, queue.is_indexed = nil, nil
   -- If consumers are waiting, create the topic again, as if they had arrived after the removal. The next publish then wakes
   -- them.
   if not queue.shared and redis.call("EXISTS", queue.waiting_consumers) == 1 then
@@ -208,7 +208,7 @@ elseif state == "" or has_ids then
 else
   removed, more = purge_state(state, batch_max)
 end
-if state ~= "topic" and queue.is_listed then
+if state ~= "topic" and queue.is_indexed then
   WaitingConsumers.wake(queue)
   -- Wake the partition owner, which deletes the topic if it is empty, and the ready list if all its messages are removed.
   Due.process_by(queue, queue.now_ms)

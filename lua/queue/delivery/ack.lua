@@ -27,10 +27,10 @@ local installed, packed_settings = found[1], found[2]
 if installed ~= ARGV.fence then
   return Fence.refusal(installed, ARGV.fence)
 end
-local has_settings = packed_settings and packed_settings ~= Queue.plain_list_settings
+local is_special = packed_settings and packed_settings ~= Queue.plain_marker
 -- The Redis key `flow` comes only with all others of the group `queue`, and `shared` only for a subscription.
 local has_all_keys, is_subscription = KEYS.flow ~= nil, KEYS.shared ~= nil
-if has_settings or is_subscription then
+if is_special or is_subscription then
   local refusal = Queue.refuse_keys(packed_settings, has_all_keys, is_subscription)
   if refusal then
     return refusal
@@ -47,9 +47,9 @@ local current_generation = string.match(ARGV.fence, Fence.generation_pattern)
 local now_digits = Clock.now_digits()
 local reply = { OK } -- Delivery.acknowledge appends a code for each message
 
--- The fast path is for a plain list: a topic that has had no settings, message options or waiting consumers (see
+-- The fast path is for a plain topic, which has had no settings, message options or waiting consumers (see
 -- queue/lib/storage/queue). There an acknowledgement only deletes the message, which needs two Redis keys.
-if not has_settings then
+if not is_special then
   local plain = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = now_digits }
   local acked_count = Delivery.acknowledge(plain, ARGV, FIRST.id, current_generation, reply)
   if acked_count > 0 and has_request_id then

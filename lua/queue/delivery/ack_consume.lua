@@ -63,12 +63,12 @@ elseif first_outcome then
   return Delivery.deliver_again(plain, first_outcome, codes_at + 1, KEYS.outcome, { OK, first_outcome[codes_at] })
 end
 
--- The fast path is for a plain list: a topic that has had no settings, message options or waiting consumers (see
+-- The fast path is for a plain topic, which has had no settings, message options or waiting consumers (see
 -- queue/lib/storage/queue). `due_at` is when the topic next needs background work. It must be in the future, so that no such work
 -- is due now. It must also be no later than the new deliveries' timeout, so that it needs no update.
 local due_at = tonumber(redis.call("ZSCORE", KEYS.due, KEYS.ready) or nil)
-local has_settings = packed_settings and packed_settings ~= Queue.plain_list_settings
-local is_plain = not has_settings and due_at and due_at > now_ms and due_at <= request.ends_at
+local is_special = packed_settings and packed_settings ~= Queue.plain_marker
+local is_plain = not is_special and due_at and due_at > now_ms and due_at <= request.ends_at
 if not is_plain and not has_all_keys then
   return { TOPIC_KEYS_WANTED, Queue.for_this_call }
 end

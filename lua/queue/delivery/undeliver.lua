@@ -4,14 +4,14 @@
 --   Cancelled and expired messages end instead: this call ends up to 200, and the partition owner ends the rest.
 -- KEYS: fence outcome queue
 -- ARGV:
---   caller?: id of the caller that did not receive the deliveries, hexadecimal. Each caller's lost response counts once
+--   caller?: the attempt id of the consume whose response was lost, hexadecimal. Each lost response counts once
 --   id+: id of a message
 --   delivery+: attempt and time of its delivery
 --   generation+: generation of its delivery
 -- Replies:
 --   OK undelivered: number of deliveries that were undone, including those of cancelled and expired messages
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight; examines up to 1000 ready messages of each priority
--- Retry: safe without a fingerprint (the hash of a consume request with a request id), or with the same caller
+-- Retry: safe without a fingerprint (the hash of a consume request with a request id), or with the same attempt id
 
 -- Called when a consumer disconnects before it gets its response, or returns messages that it has fetched but not started.
 -- Without this call, the messages would stay hidden until their visibility timeout, and would lose an attempt.
@@ -46,7 +46,7 @@ if ARGV.fingerprint ~= "" then
   if not outcome or not ConsumeOutcome.has_delivery(outcome, ARGV[FIRST.id], ARGV[FIRST.delivery]) then
     return { OK, 0 }
   end
-  local was_counted = ARGV.caller ~= "" and string.find(outcome.callers_gone, ARGV.caller, 1, true)
+  local was_counted = ARGV.caller ~= "" and string.find(outcome.lost_attempt_ids, ARGV.caller, 1, true)
   if was_counted then
     return { OK, 0 }
   end

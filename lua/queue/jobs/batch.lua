@@ -110,7 +110,7 @@ end
 -- Make room. Dropping old messages may end members of this batch, so the batch is read again afterwards.
 queue.reserves = ARGV.reserves == "1"
 -- Register the topic in the partition's index of topics, if it is new.
-Queue.list(queue)
+Queue.index(queue)
 Queue.mark_jobs(queue)
 Store.drop_oldest(queue, excess)
 local batch

@@ -33,19 +33,19 @@ local installed, packed_settings = redis.call("GET", KEYS.fence), redis.call("GE
 if installed ~= ARGV.fence then
   return Fence.refusal(installed, ARGV.fence)
 end
--- The three kinds of topic without settings (see queue/lib/storage/queue). A new topic must be listed in the partition's index,
--- and one with empty settings may have waiting consumers to wake.
+-- The three kinds of topic without settings (see queue/lib/storage/queue). A new topic must be added to the partition's index,
+-- and a special one may have waiting consumers to wake.
 local is_new_topic = not packed_settings
-local is_plain_list = packed_settings == Queue.plain_list_settings
-local has_empty_settings = packed_settings == Queue.empty_settings
+local is_plain_topic = packed_settings == Queue.plain_marker
+local is_special_without_settings = packed_settings == Queue.special_marker
 -- The Redis key `flow` comes only with all others of the group `queue`, and `shared` only for a subscription.
 local has_all_keys, is_subscription = KEYS.flow ~= nil, KEYS.shared ~= nil
-if is_subscription or not is_plain_list then
+if is_subscription or not is_plain_topic then
   local refusal = Queue.refuse_keys(packed_settings, has_all_keys, is_subscription)
   if refusal then
     return refusal
   elseif not has_all_keys then
-    return { TOPIC_KEYS_WANTED, Queue.for_this_call } -- listing a new topic needs KEYS.due
+    return { TOPIC_KEYS_WANTED, Queue.for_this_call } -- indexing a new topic needs KEYS.due
   end
 end
 if ARGV.fingerprint ~= "" then
@@ -57,14 +57,14 @@ end
 local now_digits, reserves = Clock.now_digits(), ARGV.reserves == "1"
 
 -- The fast paths. Each returns nothing if the publish needs the general path.
-local may_be_plain = ARGV.options == "" and (is_new_topic or is_plain_list or has_empty_settings)
+local may_be_plain = ARGV.options == "" and (is_new_topic or is_plain_topic or is_special_without_settings)
 if may_be_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
   if is_new_topic then
-    Queue.list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
+    Queue.index_by_keys(KEYS.settings, KEYS.due, KEYS.ready)
   end
   local stored = PlainPublish.one(KEYS.messages, KEYS.ready, ARGV.id, ARGV.data, now_digits, reserves)
   if stored then
-    if has_empty_settings then
+    if is_special_without_settings then
       WaitingConsumers.wake(Queue.with_settings(KEYS.queue, packed_settings, now_digits + 0))
     end
     if ARGV.fingerprint ~= "" then
@@ -78,8 +78,8 @@ if may_be_plain and not MessageList.has_delay(messages) then
   local reply = PlainPublish.several(KEYS.messages, KEYS.ready, messages, now_digits, reserves)
   if reply then
     if is_new_topic then
-      Queue.list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
-    elseif has_empty_settings then
+      Queue.index_by_keys(KEYS.settings, KEYS.due, KEYS.ready)
+    elseif is_special_without_settings then
       WaitingConsumers.wake(Queue.with_settings(KEYS.queue, packed_settings, now_digits + 0))
     end
     return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

@@ -2,17 +2,17 @@
 --
 -- queue.undeliver uses this when a response did not reach its consumer. A retry may have received the same deliveries, so the
 -- messages are requeued only once every response is known to be lost. A parsed outcome has these fields:
---   reply          the reply code, then a list of ack codes (only for queue.ack_consume), then each message's id and delivery
---   deliveries_at  the position of the first id in `reply`
---   repeats        the number of retries that got the same deliveries, minus the responses that are known to be lost
---   callers_gone   the callers whose responses were lost, each preceded by a space
---   stored         the whole list as Redis stores it
+--   reply             the reply code, then a list of ack codes (only for queue.ack_consume), then each message's id and delivery
+--   deliveries_at     the position of the first id in `reply`
+--   repeats           the number of retries that got the same deliveries, minus the responses that are known to be lost
+--   lost_attempt_ids  the ids of the attempts whose responses were lost, each preceded by a space
+--   stored            the whole list as Redis stores it
 local Idempotency = require("lib.idempotency")
 
 local ConsumeOutcome = {}
 
--- Limits `callers_gone` to the most recent callers. That is enough, because a call is retried within seconds.
-local callers_bytes_max = 1000
+-- Limits `lost_attempt_ids` to the most recent ids. That is enough, because a call is retried within seconds.
+local ids_bytes_max = 1000
 
 -- Returns the parsed outcome of the request with this fingerprint, or nil if there is none.
 function ConsumeOutcome.read(key, fingerprint)
@@ -27,7 +27,7 @@ function ConsumeOutcome.read(key, fingerprint)
     reply = reply,
     deliveries_at = has_ack_codes and 3 or 2,
     repeats = stored[Idempotency.repeats_at] or 0,
-    callers_gone = stored[Idempotency.callers_gone_at] or "",
+    lost_attempt_ids = stored[Idempotency.lost_attempt_ids_at] or "",
     stored = stored,
   }
 end
@@ -42,11 +42,11 @@ function ConsumeOutcome.has_delivery(outcome, id, delivery)
   return false
 end
 
--- Records that one of several responses with these deliveries did not reach its caller.
-function ConsumeOutcome.count_lost_response(key, outcome, caller)
+-- Records that one of several responses with these deliveries did not reach its client.
+function ConsumeOutcome.count_lost_response(key, outcome, attempt_id)
   local stored = outcome.stored
   stored[Idempotency.repeats_at] = outcome.repeats - 1
-  stored[Idempotency.callers_gone_at] = string.sub(outcome.callers_gone, -callers_bytes_max) .. " " .. caller
+  stored[Idempotency.lost_attempt_ids_at] = string.sub(outcome.lost_attempt_ids, -ids_bytes_max) .. " " .. attempt_id
   redis.call("SET", key, cmsgpack.pack(stored), "KEEPTTL")
 end
 

@@ -2,7 +2,7 @@
 -- PlainConsume.deliver hides its message from other consumers. Redis defines a function anew in each call of a script, so the
 -- split makes polling an empty topic cheaper. queue/lib/storage/record describes what is stored.
 --
--- `special` is false for a plain list. A topic with empty settings may also have waiting consumers, and messages with attributes
+-- `special` is false for a plain topic. A special topic may also have waiting consumers, and messages with attributes
 -- such as a priority (see queue/lib/storage/queue). For such a topic, it is a table with the Redis keys waiting_consumers, urgent
 -- and removed, and with the script's argument consumer_id.
 local Clock = require("lib.clock")

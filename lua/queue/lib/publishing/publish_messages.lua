@@ -27,9 +27,9 @@ end
 -- Stores the messages, wakes waiting consumers, and returns the reply. `packed_options` is the script's argument `options`.
 -- `excess` and `present` are the results of PublishMessages.check.
 function PublishMessages.store(queue, list, packed_options, excess, present)
-  Queue.list(queue)
+  Queue.index(queue)
   if packed_options ~= "" then -- rare
-    Queue.mark_special(queue) -- the topic is no longer a plain list
+    Queue.mark_special(queue) -- the topic is no longer plain
   end
   if excess > 0 then -- rare
     Store.drop_oldest(queue, excess)

@@ -82,7 +82,7 @@ function Children.save(queue, batch, stem, topic, parent)
   local is_checked = batch.check
   batch.check, batch.parents[parent], batch.released, batch.total = ChildChecks.check_of(stem, topic), true, 0, batch.positions
   redis.call("HSET", queue.messages, Record.batch_field .. stem, cmsgpack.pack(batch))
-  Queue.list(queue)
+  Queue.index(queue)
   Queue.mark_jobs(queue)
   if not is_checked then
     redis.call("ZREM", queue.expiring, Record.batch_field .. stem)

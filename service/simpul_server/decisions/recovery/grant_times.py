@@ -40,7 +40,7 @@ class GrantTimes:
 
 
 def _thinned(seen: list[tuple[int, float]], now: float) -> list[tuple[int, float]]:
-    """Keeps only the samples needed to stay within INEXACT_MOST."""
+    """Keeps only the samples needed to stay within AGE_ERROR_MAX."""
     kept = [seen[-1]]
     for moment, (_, older_at) in zip(seen[-2:0:-1], seen[-3::-1], strict=True):
         newer_at = kept[-1][1]

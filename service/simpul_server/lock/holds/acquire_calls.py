@@ -136,7 +136,7 @@ class AcquireCalls:
             mode=_DEFAULT_MODE if self._mode == "exclusive" else self._mode,
             ttl_ms=self.request.ttl_ms,
             detail=self._options,
-            caller=self._attempt_id,
+            caller=self._attempt_id,  # the scripts' name for an attempt id
             issues_token=True,
             undo=self._undo,
             may_pass_quarantine=self._is_reentrant,
@@ -352,7 +352,7 @@ class AcquireCalls:
             self._identity,
             tokens=tokens,
             owner=self._owner,
-            caller=self._attempt_id,
+            attempt_id=self._attempt_id,
             waiter=self._waiter,
         )
 
