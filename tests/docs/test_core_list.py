@@ -34,3 +34,5 @@ def test_core_list_names_an_existing_file_and_its_first_function(entry: str) -> 
     assert path.is_file()
     if path.suffix == ".py":
         assert (match["function"] or path.stem) in functions_in(path)
+    elif match["function"]:
+        assert f"function {match['function']}(" in path.read_text()

@@ -1,7 +1,11 @@
 -- The stored format of a cache entry, and the functions that read and write it.
 --
 -- An entry is a Redis string, usually "<version> <value>". Every write takes a new version from the partition's counter, and
--- publishes it to the near caches, which are the nodes' own copies of values. Some entries have further fields, called marks:
+-- publishes it to the near caches, which are the nodes' own copies of values. A plain put or invalidate needs only that, and the
+-- first three functions. In all functions, `entry` is the Redis key, `stored` is its content, and `channel` is where the near
+-- caches listen.
+--
+-- For further features, an entry has marks between its version and its value. Its `head` is the version and the marks:
 --   <version>~<fresh_until>.<delta_ms>.<token>.<lease_until>.<absent>[.e] <value>
 --
 --   fresh_until  the Redis time in ms at which the value becomes stale, 0 = it stays fresh until it expires
@@ -12,14 +16,45 @@
 --   .e           the entry may be evicted (see cache/lib/evictable)
 --
 -- A mark that is not set is stored as 0 or as an empty text, and functions return nil for it. There are three special cases:
--- * An absence record, or an entry with only a fill lease, begins with version 0. Code that reads only that sees a missing key.
+-- * An absence record, or an entry with only a fill lease, begins with version 0. So a script that reads only the version
+--   treats it as missing.
 -- * A lease_until without a token means that a value was not stored for lack of memory (see Entry.skip).
 -- * A token without a lease_until means that the lease has ended, but earlier refreshes may still store their values.
---
--- In the functions, `entry` is the Redis key, `stored` is its content, and `head` is a prefix with the version and the marks.
 local Clock = require("lib.clock")
 
 local Entry = {}
+
+-- Increments the partition's version counter. Returns the new version as a number, and as a string that scripts call `numeral`.
+-- Reading the string from Redis is cheaper than formatting the number in Lua.
+function Entry.next_version(versions)
+  return redis.call("INCR", versions), redis.call("GET", versions)
+end
+
+-- The message to near caches consists of the new version, this separator, and the Redis key.
+Entry.notice_separator = " "
+
+-- Stores an entry for kept_ms (0 = it does not expire) and notifies all near caches. `numeral` is its version as a string.
+-- A failed PUBLISH does not fail the write.
+function Entry.write(entry, numeral, stored, kept_ms, channel)
+  if kept_ms == 0 or kept_ms == "0" then
+    redis.call("SET", entry, stored)
+  elseif type(kept_ms) == "string" then
+    redis.call("SET", entry, stored, "PX", kept_ms)
+  else
+    redis.call("SET", entry, stored, "PX", string.format("%.0f", kept_ms))
+  end
+  redis.pcall("PUBLISH", channel, numeral .. Entry.notice_separator .. entry)
+end
+
+-- Removes an entry and notifies all near caches, even if there was none. Returns 1 if there was a value, else 0.
+function Entry.remove(entry, versions, channel)
+  -- An entry that begins with version 0 is only a fill lease or an absence record, and does not count as a value.
+  local first = redis.call("GETRANGE", entry, 0, 0)
+  local was_there = redis.call("UNLINK", entry) == 1 and first ~= "0"
+  local _, numeral = Entry.next_version(versions)
+  redis.pcall("PUBLISH", channel, numeral .. Entry.notice_separator .. entry)
+  return was_there and 1 or 0
+end
 
 -- The parts of an entry. Frequent scripts build and match it with these constants, which cost less than a function.
 Entry.marks_prefix, Entry.value_prefix = "~", " "
@@ -28,9 +63,9 @@ Entry.evictable_mark = ".e"
 Entry.empty_marks = "~0.0..0.0"
 -- Formats fresh_until as the only mark.
 Entry.fresh_marks_format = "~%.0f.0..0.0"
--- Formats version, fresh_until and delta_ms of a value.
+-- Formats the head of a value from its version, fresh_until and delta_ms.
 Entry.value_head_format = "%s~%.0f.%.0f..0.0"
--- Formats fresh_until, delta_ms and the version of an absence record.
+-- Formats the head of an absence record from its fresh_until, delta_ms and version.
 Entry.absent_head_format = "0~%.0f.%.0f..0.%s"
 -- Matches an ordinary absence record, which has no fresh_until. One with a fresh_until may only serve to release the readers that
 -- waited for a refused fill (see cache.put_with_options).
@@ -78,6 +113,7 @@ end
 
 -- Adds a fill lease to a head of value_head_format or absent_head_format. Without lease_until, it adds only the token.
 function Entry.head_with_lease(head, token, lease_until)
+  -- In such a head, "..0" is the empty token and a lease_until of 0.
   return (string.gsub(head, "%.%.0", string.format(".%s.%.0f", token, lease_until or 0)))
 end
 
@@ -134,7 +170,7 @@ end
 -- lease. `stored` may also be the result of Entry.read_head.
 function Entry.fresh_left_ms(stored, entry)
   local fresh_until, absent, value_at = string.match(stored, "^%d+~(%d+)%.%d+%.[^.]*%.%d+%.(%d+)%.?e? ()")
-  if absent == "0" and value_at > #stored then
+  if absent == "0" and value_at > #stored then -- neither an absence record nor a value, so only a fill lease
     return
   end
   if not fresh_until or fresh_until == "0" then
@@ -169,37 +205,7 @@ function Entry.version_against(entry, if_version)
   return version ~= if_version and version or nil
 end
 
--- Increments the partition's version counter. Returns the new version as a number, and as a string that scripts call `numeral`.
--- Reading the string from Redis is cheaper than formatting the number in Lua.
-function Entry.next_version(versions)
-  return redis.call("INCR", versions), redis.call("GET", versions)
-end
-
--- The message to near caches consists of the new version, this separator, and the Redis key.
-Entry.notice_separator = " "
-
--- Stores an entry for kept_ms (0 = it does not expire) and notifies all near caches. `numeral` is its version.
-function Entry.write(entry, numeral, stored, kept_ms, channel)
-  if kept_ms == 0 or kept_ms == "0" then
-    redis.call("SET", entry, stored)
-  elseif type(kept_ms) == "string" then
-    redis.call("SET", entry, stored, "PX", kept_ms)
-  else
-    redis.call("SET", entry, stored, "PX", string.format("%.0f", kept_ms))
-  end
-  redis.pcall("PUBLISH", channel, numeral .. Entry.notice_separator .. entry)
-end
-
--- Removes an entry and notifies all near caches, even if there was none. Returns 1 if there was a value, else 0.
-function Entry.remove(entry, versions, channel)
-  -- An entry that begins with version 0 is only a fill lease or an absence record, and does not count as a value.
-  local first = redis.call("GETRANGE", entry, 0, 0)
-  local was_there = redis.call("UNLINK", entry) == 1 and first ~= "0"
-  local _, numeral = Entry.next_version(versions)
-  redis.pcall("PUBLISH", channel, numeral .. Entry.notice_separator .. entry)
-  return was_there and 1 or 0
-end
-
+-- For how long Entry.skip blocks new fill leases.
 local no_lease_ms = 1000
 
 -- Called instead of writing an evictable value when memory is short. It removes the old entry, which is now out of date. If that

@@ -29,7 +29,7 @@ local function may_reenter(lock, state, own, options, now_ms)
   -- known which, so none may be re-entered. Asking for 0 free permits tests for that.
   local has_permits = own_permits >= options.permits and ChangeHold.reclaim_permits(lock, state, 0, now_ms)
   -- A hold cannot be re-entered if its maximum hold time is over, or if it was restored only to block others.
-  return has_permits and Lease.hold_left(own.details, now_ms) > Hold.in_doubt_ms
+  return has_permits and Lease.hold_left(own.details, now_ms) > Hold.unconfirmed_ms
 end
 
 -- Returns a refusal unless all locks can be granted. Otherwise returns nil, the time, and the owner's existing holds that it

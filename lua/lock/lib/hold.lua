@@ -2,13 +2,14 @@
 -- until its release or the end of its lease. `lock` is a table with the lock's Redis keys: hold, readers and reader_holds.
 --
 -- The Redis key `hold` is a string that expires with the last lease. So a free lock is an absent key, and acquiring it needs no
--- clock. The string has one of three forms:
---   x<token> <ttl_ms> <digit> <owner>  exclusive. The digit is 1 if the hold also has a record in reader_holds, else 0
---   s0 0 0                             shared
---   p<taken> <limit> 0                 a semaphore. `taken` counts permits, including those of expired holds not yet removed
+-- clock. Most holds are "plain", which means exclusive and without options, and have no other key. With the token 17 and a lease
+-- of 30 s, Alice's plain hold is "x17 30000 0 alice". The string has one of three forms, whose unused fields are 0 or empty:
+--   x<token> <ttl_ms> <has_record> <owner>  exclusive. has_record is 1 if the hold has options, which are in reader_holds, else 0
+--   s0 0 0                                  shared
+--   p<taken> <limit> 0                      a semaphore. `taken` counts permits, including those of expired holds not yet removed
 --
 -- The holders of a shared lock or a semaphore are called readers. The sorted set `readers` has their owners, scored by the end of
--- the lease. The hash `reader_holds` maps each owner to a record:
+-- the lease. The hash `reader_holds` has a record for each reader, and for an exclusive holder with options:
 --   <token> <ttl_ms>[ <holds> <permits> <granted_at> <max_hold_ms> <metadata>]
 -- ttl_ms is the longest lease that the hold was given. The part in brackets exists only for a hold with options. Scripts read it
 -- into a table `details`:
@@ -17,8 +18,6 @@
 --   granted_at   the time of the first grant
 --   max_hold_ms  how long it may be held in all, 0 = as long as it is renewed
 --   metadata     any bytes
---
--- A hold is "plain" if it is exclusive and has no record. That is the most common case, for which scripts have fast paths.
 local Clock = require("lib.clock")
 local EvictionGuard = require("lock.lib.eviction_guard")
 
@@ -41,40 +40,15 @@ Hold.record_permits_pattern = "^%d+ %d+ %d+ (%d+) "
 -- Stands in for a record that Redis has evicted.
 Hold.evicted_record = "0 0"
 
--- This max_hold_ms marks a hold that was restored after a loss of data, but may have ended. Such a hold blocks other requests,
--- and cannot be renewed or re-entered.
-Hold.in_doubt_ms = 1
-
--- The field `first_token_of .. owner` of reader_holds keeps a hold's original token when an upgrade gives it a new one. It is
--- also set when a re-entrant hold is partly released (see Hold.is_known_to_owner). No owner begins with this byte.
-Hold.first_token_of = "\1"
-
--- The field `exits_of .. owner` has "<exits> <last_release>" for a partly released re-entrant hold: the number of releases, and
--- the fingerprint of the last release request. Unlike `holds`, `exits` only increases, so after a loss of data it shows which of
--- two states is newer.
-Hold.exits_of = "\2"
-
--- Reads first_token, exits and last_release into `own`. Returns the owner's record, or false if there is none.
-local function read_fields(lock, owner, own)
-  local fields = redis.call("HMGET", lock.reader_holds, owner, Hold.first_token_of .. owner, Hold.exits_of .. owner)
-  local record, first_token, releases = fields[1], fields[2], fields[3]
-  own.first_token = first_token or nil
-  if releases then
-    local exits, last_release = string.match(releases, "^(%d+) (.*)$")
-    own.exits, own.last_release = tonumber(exits), last_release
-  end
-  return record
-end
-
--- Parses the string in `hold`, and returns the mode first. For an exclusive hold, token, ttl_ms, owner and whether it has a
--- record follow. For a semaphore, taken and limit follow.
+-- Parses the string in `hold`, and returns the mode, its two numbers, the owner and has_record. The numbers are token and ttl_ms
+-- for an exclusive hold, and taken and limit for a semaphore.
 function Hold.parse(hold)
-  local letter, first, second, digit, owner = string.match(hold, "^(%l)(%d+) (%d+) (%d) (.*)$")
+  local letter, first, second, has_record, owner = string.match(hold, "^(%l)(%d+) (%d+) (%d) (.*)$")
   local mode = letter == Hold.exclusive_prefix and "exclusive" or letter == "s" and "shared" or "semaphore"
-  return mode, first, second, owner, digit == "1"
+  return mode, first, second, owner, has_record == "1"
 end
 
--- Returns token, ttl_ms, and details if there are any.
+-- Parses a record of reader_holds. Returns token, ttl_ms, and details if there are any.
 function Hold.parse_record(record)
   local token, ttl_ms, holds, permits, granted_at, max_hold_ms, metadata =
     string.match(record, "^(%d+) (%d+) (%d+) (%d+) (%d+) (%d+) (.*)$")
@@ -104,12 +78,37 @@ function Hold.ends_of_reader(lock, owner)
   return tonumber(redis.call("ZSCORE", lock.readers, owner) or 0)
 end
 
--- Returns the owner's current hold, or nothing. Scripts call this table `own`, and ChangeHold.write takes it. Its fields are:
+-- This max_hold_ms marks an unconfirmed hold: one that was restored after a loss of data, but may have ended. Such a hold blocks
+-- other requests, and cannot be renewed or re-entered.
+Hold.unconfirmed_ms = 1
+
+-- The field `first_token_of .. owner` of reader_holds keeps a hold's original token when an upgrade gives it a new one. It is
+-- also set when a re-entrant hold is partly released (see Hold.is_known_to_owner). No owner begins with this byte.
+Hold.first_token_of = "\1"
+
+-- The field `exits_of .. owner` has "<exits> <last_release>" for a partly released re-entrant hold: the number of releases, and
+-- the fingerprint of the last release request. Unlike `holds`, `exits` only increases, so after a loss of data it shows which of
+-- two states is newer.
+Hold.exits_of = "\2"
+
+-- Reads first_token, exits and last_release into `own`. Returns the owner's record, or false if there is none.
+local function read_fields(lock, owner, own)
+  local fields = redis.call("HMGET", lock.reader_holds, owner, Hold.first_token_of .. owner, Hold.exits_of .. owner)
+  local record, first_token, releases = fields[1], fields[2], fields[3]
+  own.first_token = first_token or nil
+  if releases then
+    local exits, last_release = string.match(releases, "^(%d+) (.*)$")
+    own.exits, own.last_release = tonumber(exits), last_release
+  end
+  return record
+end
+
+-- Returns the owner's current hold, or nothing. Scripts call this table `own`, as the owner's own hold. Its fields are:
 --   mode, token, ttl_ms        always
 --   details                    if it has any
 --   first_token                if it was upgraded or partly released
 --   exits, last_release        if it was partly released
---   was_exclusive, has_record  if it is exclusive. has_record says whether it has a record in reader_holds
+--   was_exclusive, has_record  if it is exclusive. was_exclusive says how it is stored, even after a script has changed `mode`
 --   ends_at, now_ms            if it is not exclusive
 --   taken, limit               if the lock is a semaphore
 function Hold.find(lock, owner)
@@ -117,13 +116,13 @@ function Hold.find(lock, owner)
   if not hold then
     return
   end
-  local mode, first, second, holder, has_details = Hold.parse(hold)
+  local mode, first, second, holder, has_record = Hold.parse(hold)
   if mode == "exclusive" then
     if holder ~= owner then
       return
     end
-    local own = { mode = mode, token = first, ttl_ms = second, was_exclusive = true, has_record = has_details }
-    if has_details then
+    local own = { mode = mode, token = first, ttl_ms = second, was_exclusive = true, has_record = has_record }
+    if has_record then
       local record = read_fields(lock, owner, own)
       if not record then
         -- Redis has evicted the record. Without its re-entrant count, the hold must be treated as lost.

@@ -26,7 +26,9 @@ end
 --   latest                the stored record of the message's latest delivery, or false if there is none
 --   visible_at            when that delivery's visibility timeout ends, or false if the message is not in flight
 --   delivery, generation  the parts of the receipt. Both are empty if the caller names the message only by its id
+--   current_generation    the generation of the caller's fence
 function Receipt.check(queue, id, latest, visible_at, delivery, generation, current_generation)
+  -- An acknowledged job may be kept with its result, so it exists although it has ended.
   local is_finished_job = not visible_at and redis.call("HEXISTS", queue.messages, Record.result_field .. id) == 1
   if is_finished_job then
     return ALREADY_ACKED
@@ -37,27 +39,29 @@ function Receipt.check(queue, id, latest, visible_at, delivery, generation, curr
     return RECEIPT_SUPERSEDED
   end
   if has_receipt and latest then
-    -- A receipt of the current generation was issued after the last loss of data, so its attempt and time identify it.
-    local is_latest, has_its_time = Record.is_delivery(latest, delivery, generation ~= current_generation and generation)
+    -- A receipt of the current generation was issued after the last loss of data, so its attempt and time identify it. Only an
+    -- earlier generation is passed on, to be compared with the record's.
+    local is_latest, has_same_time = Record.is_delivery(latest, delivery, generation ~= current_generation and generation)
     if not is_latest then
       -- A nack that does not count as an attempt lowers the stored attempt and keeps the time. So a matching time means that the
       -- message was nacked and has not been delivered again.
-      return has_its_time and RECEIPT_EXPIRED or RECEIPT_SUPERSEDED
+      return has_same_time and RECEIPT_EXPIRED or RECEIPT_SUPERSEDED
     end
   end
   local is_in_flight = visible_at and visible_at - queue.now_ms > 0
   if is_in_flight then
     return OK
   end
+  -- The delivery has ended. If the message still exists, it timed out or was nacked. Otherwise it was acknowledged.
   return (latest or redis.call("HEXISTS", queue.messages, id) == 1) and RECEIPT_EXPIRED or ALREADY_ACKED
 end
 
--- Reads a message's latest delivery and checks a receipt against it. `current` is the current generation. Returns the code from
--- Receipt.check, the delivery record, and the end of the visibility timeout.
-function Receipt.look_up(queue, id, delivery, generation, current)
+-- Reads a message's latest delivery and checks a receipt against it. Returns the code from Receipt.check, the delivery record,
+-- and the end of the visibility timeout.
+function Receipt.look_up(queue, id, delivery, generation, current_generation)
   local delivered = redis.call("HGET", queue.messages, Record.delivery_field .. id)
   local visible_at = redis.call("ZSCORE", queue.inflight, id)
-  return Receipt.check(queue, id, delivered, visible_at, delivery, generation, current), delivered, tonumber(visible_at)
+  return Receipt.check(queue, id, delivered, visible_at, delivery, generation, current_generation), delivered, tonumber(visible_at)
 end
 
 return Receipt
