@@ -15,8 +15,8 @@ from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapProp
 from simpul_server.api.caller import Caller
 from simpul_server.api.operation import Operation, Perform, Services
 from simpul_server.api.remote_caller import RemoteCaller
+from simpul_server.http.endpoints.operation_endpoint import OperationEndpoint
 from simpul_server.http.exchange import Exchange
-from simpul_server.http.operation_endpoint import OperationEndpoint
 from simpul_server.http.problem import HttpResponse
 from simpul_server.queue.delivery.consume import Deliveries, Delivery
 from simpul_server.queue.publishing.message import Message

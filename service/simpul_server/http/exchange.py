@@ -9,8 +9,8 @@ from simpul_server.api.bound_operation import BoundOperation
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.api.request import Fields
 from simpul_server.errors import SimpulError
-from simpul_server.http.body import UNREADABLE
-from simpul_server.http.compression import takes_gzip
+from simpul_server.http.codec.body import UNREADABLE
+from simpul_server.http.codec.compression import takes_gzip
 from simpul_server.http.problem import Headers, HttpResponse
 
 _FOR_FIELDS = frozenset((b"idempotency-key", b"if-match", b"if-none-match"))
@@ -33,7 +33,7 @@ class Head(msgspec.Struct):
     """The parsed request line and headers. Requests whose heads have identical bytes may share one instance."""
 
     endpoint: RequestHandler | None
-    """The handler on the fast path (see protocol.py), or None if the ASGI application handles the request."""
+    """The handler on the fast path (see protocol/fast_path.py), or None if the ASGI application handles the request."""
     target: bytes
     """The path and the query."""
     headers: Headers

@@ -9,8 +9,8 @@ from collections.abc import Iterable
 from starlette.routing import Match, Route
 from starlette.types import Scope
 
-from simpul_server.http.operation_endpoint import OperationEndpoint
-from simpul_server.http.read_endpoint import ReadEndpoint
+from simpul_server.http.endpoints.operation_endpoint import OperationEndpoint
+from simpul_server.http.endpoints.read_endpoint import ReadEndpoint
 
 _NO_MATCH: tuple[Match, Scope] = Match.NONE, {}
 

@@ -19,7 +19,7 @@ import uvloop
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
 
 from simpul_server.assembly import assemble
-from simpul_server.http.connection import Connection
+from simpul_server.http.protocol.connection import Connection
 from simpul_server.node import application, protocol_of
 from simpul_server.runtime.garbage_collection import ShortCollections
 from simpul_server.settings import config

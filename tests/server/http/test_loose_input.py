@@ -7,8 +7,8 @@ import msgspec
 import pytest
 
 from simpul_server.catalog import OPERATIONS
-from simpul_server.http.body import LONG_BYTES
-from simpul_server.http.loose_bodies import decoders_of_whole_numbers
+from simpul_server.http.codec.body import LONG_BYTES
+from simpul_server.http.codec.loose_bodies import decoders_of_whole_numbers
 from tests.harness.support import NodeProcess
 
 

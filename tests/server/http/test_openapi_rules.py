@@ -9,7 +9,7 @@ import msgspec
 from simpul_server.catalog import OPERATIONS, SECTIONS
 from simpul_server.http.api_document.descriptions import structs_in
 from simpul_server.http.api_document.openapi import document
-from simpul_server.http.event_stream import CONTENT_TYPE as EVENT_STREAM
+from simpul_server.http.endpoints.event_stream import CONTENT_TYPE as EVENT_STREAM
 from tests.harness.support import ROOT
 
 DOCUMENT: dict[str, Any] = document(SECTIONS)

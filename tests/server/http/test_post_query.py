@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from simpul_server.catalog import OPERATIONS
-from simpul_server.http.post_query import REMOVAL_TARGETS
+from simpul_server.http.endpoints.post_query import REMOVAL_TARGETS
 from tests.harness.support import NodeProcess, call
 
 

@@ -7,8 +7,8 @@ import pytest
 
 from simpul_server.catalog import OPERATIONS
 from simpul_server.error_registry import FieldInvalid
-from simpul_server.http.body_decoder import TypeChecks
-from simpul_server.http.text_count import TextCount
+from simpul_server.http.codec.body_decoder import TypeChecks
+from simpul_server.http.codec.text_count import TextCount
 from simpul_server.limits import TEXTS_MAX
 from simpul_server.queue.admin.import_messages import ImportRequest
 from simpul_server.queue.jobs.batch import BatchRequest

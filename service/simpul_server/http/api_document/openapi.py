@@ -25,9 +25,9 @@ from simpul_server.errors import SimpulError
 from simpul_server.http.api_document import descriptions
 from simpul_server.http.api_document.openapi_schemas import REF, Schema, any_of, any_response_of, components
 from simpul_server.http.api_document.server_url import DOCUMENT_PATH, server_url
-from simpul_server.http.event_stream import CONTENT_TYPE as EVENT_STREAM
+from simpul_server.http.codec.query import parameters_of
+from simpul_server.http.endpoints.event_stream import CONTENT_TYPE as EVENT_STREAM
 from simpul_server.http.problem import problem
-from simpul_server.http.query import parameters_of
 from simpul_server.limits import BODY_BYTES_MAX, NAME_BYTES_MAX
 from simpul_server.settings.config import Config
 

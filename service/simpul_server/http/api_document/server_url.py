@@ -3,8 +3,8 @@
 from contextvars import ContextVar
 from typing import Any
 
+from simpul_server.http.endpoints.read_endpoint import ReadEndpoint
 from simpul_server.http.exchange import Exchange
-from simpul_server.http.read_endpoint import ReadEndpoint
 from simpul_server.settings.config import Config
 
 DOCUMENT_PATH = "/openapi.json"

@@ -10,7 +10,7 @@ from simpul_server.access.credential import Credential
 from simpul_server.api.quotas.tenant_use import TenantUse
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.put_combined import PUTS_MAX
-from simpul_server.http.combining import BODY_BYTES_MAX
+from simpul_server.http.endpoints.combining import BODY_BYTES_MAX
 from simpul_server.store.scripts.scripts import Scripts
 from tests.harness.in_process.loop_node import LoopNode, shared_loop_node
 from tests.harness.support import Answer, wait_until

@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 import pytest
 
-from simpul_server.http.compression import GZIP_BYTES_MIN, gzipped, takes_gzip
+from simpul_server.http.codec.compression import GZIP_BYTES_MIN, gzipped, takes_gzip
 from tests.harness.support import NodeProcess, call
 
 ASKS = {"Accept-Encoding": "gzip"}

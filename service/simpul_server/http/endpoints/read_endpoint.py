@@ -10,12 +10,12 @@ from simpul_server.api.operation import Services
 from simpul_server.api.read import Read, Text, Versioned
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.errors import SimpulError
-from simpul_server.http.compression import GZIP_BYTES_MIN, GZIPPED, gzipped
-from simpul_server.http.conditions import entity_tag, is_listed
-from simpul_server.http.endpoint import Endpoint
+from simpul_server.http.codec.compression import GZIP_BYTES_MIN, GZIPPED, gzipped
+from simpul_server.http.codec.conditions import entity_tag, is_listed
+from simpul_server.http.codec.query import UrlReader
+from simpul_server.http.endpoints.endpoint import Endpoint
 from simpul_server.http.exchange import Exchange
 from simpul_server.http.problem import JSON, Headers, HttpResponse, headers_of, problem
-from simpul_server.http.query import UrlReader
 from simpul_server.runtime.time_slices import StepScheduler
 
 _encode = msgspec.json.Encoder().encode

@@ -6,10 +6,10 @@ from typing import Any
 
 from simpul_server.api.operation import Operation
 from simpul_server.error_registry import FieldInvalid
-from simpul_server.http.body import (
+from simpul_server.http.codec.body import (
     idempotency_key,
 )
-from simpul_server.http.conditions import condition_of
+from simpul_server.http.codec.conditions import condition_of
 from simpul_server.http.problem import Headers
 from simpul_server.limits import INTEGER_MAX
 from simpul_server.settings.config import Config

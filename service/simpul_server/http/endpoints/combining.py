@@ -14,7 +14,7 @@ from simpul_server.api.names import REQUEST_ID_MIN_TTL_MS, REQUEST_ID_TTL_MS
 from simpul_server.api.operation import CombinedForm, Services
 from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.error_registry import BodyTooLarge
-from simpul_server.http.body import decode
+from simpul_server.http.codec.body import decode
 from simpul_server.http.exchange import Exchange, RequestHandler
 from simpul_server.http.problem import HttpResponse
 from simpul_server.settings.config import Config

@@ -15,14 +15,14 @@ from simpul_server.api.operation import Operation, Services
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.error_registry import BodyNotJson
 from simpul_server.errors import SimpulError
-from simpul_server.http.body import FIELD_ERRORS, LONG_BYTES
-from simpul_server.http.body_decoder import BodyDecoder
-from simpul_server.http.combining import CombiningHandler
-from simpul_server.http.compression import GZIP_BYTES_MIN, long_response
-from simpul_server.http.endpoint import Endpoint
+from simpul_server.http.codec.body import FIELD_ERRORS, LONG_BYTES
+from simpul_server.http.codec.body_decoder import BodyDecoder
+from simpul_server.http.codec.compression import GZIP_BYTES_MIN, long_response
+from simpul_server.http.codec.field_headers import apply_field_headers, request_id_ttl_parser
+from simpul_server.http.endpoints.combining import CombiningHandler
+from simpul_server.http.endpoints.endpoint import Endpoint
+from simpul_server.http.endpoints.post_query import QueryHandler
 from simpul_server.http.exchange import Exchange
-from simpul_server.http.field_headers import apply_field_headers, request_id_ttl_parser
-from simpul_server.http.post_query import QueryHandler
 from simpul_server.http.problem import HttpResponse, problem
 from simpul_server.settings.config import Config
 

@@ -11,9 +11,9 @@ import msgspec
 
 from simpul_server.api.read import Read
 from simpul_server.error_registry import FieldInvalid, FieldUnknown
-from simpul_server.http.body import refusal_of
-from simpul_server.http.field_hints import FieldHints
-from simpul_server.http.paths import decode_name
+from simpul_server.http.codec.body import refusal_of
+from simpul_server.http.codec.field_hints import FieldHints
+from simpul_server.http.codec.paths import decode_name
 
 
 class Parameter(NamedTuple):

@@ -12,7 +12,7 @@ import msgspec
 
 from simpul_server.error_registry import EncodingUnsupported
 from simpul_server.http.api_document.descriptions import structs_in
-from simpul_server.http.body import pause_after
+from simpul_server.http.codec.body import pause_after
 from simpul_server.http.problem import HttpResponse, headers_of
 from simpul_server.runtime.shielding import shielded
 

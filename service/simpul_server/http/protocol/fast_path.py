@@ -24,12 +24,12 @@ from simpul_server.api.traffic import Traffic
 from simpul_server.error_registry import BodyTooLarge
 from simpul_server.http.app import Application
 from simpul_server.http.asgi_cycle import AsgiCycle
-from simpul_server.http.body import LONG_BYTES
-from simpul_server.http.connection import Connection
+from simpul_server.http.codec.body import LONG_BYTES
+from simpul_server.http.endpoints.http_caller import CONNECTION, ConnectedCaller, refusal_of_key
 from simpul_server.http.exchange import Exchange, RequestHandler
-from simpul_server.http.heads import Heads
-from simpul_server.http.http_caller import CONNECTION, ConnectedCaller, refusal_of_key
 from simpul_server.http.problem import CLOSE, Headers, closing, headers_of
+from simpul_server.http.protocol.connection import Connection
+from simpul_server.http.protocol.heads import Heads
 from simpul_server.http.routes import Routes
 from simpul_server.runtime.hang_up import watch_hang_up
 from simpul_server.settings.config import Config

@@ -9,7 +9,7 @@ from simpul.common.spelling import nearest, stem_of
 
 from simpul_server.error_registry import FieldInvalid, FieldUnknown
 from simpul_server.errors import SimpulError
-from simpul_server.http.text_count import alternatives
+from simpul_server.http.codec.text_count import alternatives
 
 _SYNONYMS = (
     ("wait", "timeout", "block"),

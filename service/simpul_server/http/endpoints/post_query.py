@@ -12,12 +12,12 @@ import msgspec
 
 from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.error_registry import BodyTooLarge, FieldInvalid
-from simpul_server.http.body import UNREADABLE, finder, pause_after
-from simpul_server.http.body_decoder import TypeChecks
-from simpul_server.http.compression import GZIP_BYTES_MIN, long_response
+from simpul_server.http.codec.body import UNREADABLE, finder, pause_after
+from simpul_server.http.codec.body_decoder import TypeChecks
+from simpul_server.http.codec.compression import GZIP_BYTES_MIN, long_response
+from simpul_server.http.codec.field_hints import FieldHints
+from simpul_server.http.codec.loose_bodies import in_utf8
 from simpul_server.http.exchange import Exchange, RequestHandler
-from simpul_server.http.field_hints import FieldHints
-from simpul_server.http.loose_bodies import in_utf8
 from simpul_server.http.problem import HttpResponse
 
 REMOVAL_TARGETS = {

@@ -8,7 +8,7 @@ import msgspec
 
 from simpul_server.api.operation import Operation, Variant
 from simpul_server.error_registry import BodyNotJson, BodyTooLarge, FieldInvalid
-from simpul_server.http.body import (
+from simpul_server.http.codec.body import (
     FIELD_ERRORS,
     GOT_A_FRACTION,
     UNREADABLE,
@@ -17,11 +17,11 @@ from simpul_server.http.body import (
     pause_after,
     refusal_of,
 )
-from simpul_server.http.compression import holds_payloads, refuse_encoded
-from simpul_server.http.field_hints import FieldHints
-from simpul_server.http.loose_bodies import LooseFields, decoders_of_whole_numbers, in_utf8
+from simpul_server.http.codec.compression import holds_payloads, refuse_encoded
+from simpul_server.http.codec.field_hints import FieldHints
+from simpul_server.http.codec.loose_bodies import LooseFields, decoders_of_whole_numbers, in_utf8
+from simpul_server.http.codec.text_count import TextCount
 from simpul_server.http.problem import Headers
-from simpul_server.http.text_count import TextCount
 
 _MAY_FIT_OTHER_FORM = (msgspec.ValidationError, RecursionError)
 """Errors of the decoder for a body that may fit the other form of an operation."""

@@ -11,11 +11,11 @@ from simpul_server.api.invoke import invoke
 from simpul_server.api.read import EventStream
 from simpul_server.error_registry import KeyExpired, KeyUnknown
 from simpul_server.errors import SimpulError
-from simpul_server.http.endpoint import send_response
+from simpul_server.http.endpoints.endpoint import send_response
+from simpul_server.http.endpoints.http_caller import CONNECTION, AsgiCaller
+from simpul_server.http.endpoints.read_endpoint import ReadEndpoint
 from simpul_server.http.exchange import Exchange
-from simpul_server.http.http_caller import CONNECTION, AsgiCaller
 from simpul_server.http.problem import problem
-from simpul_server.http.read_endpoint import ReadEndpoint
 
 log = logging.getLogger("simpul.http")
 

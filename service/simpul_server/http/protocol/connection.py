@@ -21,9 +21,9 @@ from simpul_server.error_registry import BuffersFull, ConnectionsFull, HeadTooLa
 from simpul_server.errors import SimpulError
 from simpul_server.http.connection_limits import LONG_BYTES, Clients, State, Step
 from simpul_server.http.exchange import Exchange
-from simpul_server.http.heads import Heads
 from simpul_server.http.problem import Headers, closing, problem
-from simpul_server.http.request_parser import BYTES_PER_ITERATION, RequestParser
+from simpul_server.http.protocol.heads import Heads
+from simpul_server.http.protocol.request_parser import BYTES_PER_ITERATION, RequestParser
 from simpul_server.settings.config import Config
 
 TLS_CLOSE_TIMEOUT_S = 1.0

@@ -17,9 +17,9 @@ from simpul_server.error_registry import BodyTooLarge, HeadTooLarge, RequestMalf
 from simpul_server.errors import SimpulError
 from simpul_server.http.connection_limits import Step
 from simpul_server.http.exchange import Exchange
-from simpul_server.http.heads import Heads, without_upgrade
-from simpul_server.http.known_heads import HEAD_END
 from simpul_server.http.problem import Headers
+from simpul_server.http.protocol.heads import Heads, without_upgrade
+from simpul_server.http.protocol.known_heads import HEAD_END
 from simpul_server.settings.config import Config
 
 BYTES_PER_ITERATION = 64 * 1024

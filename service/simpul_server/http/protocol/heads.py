@@ -9,8 +9,8 @@ from simpul_server.api.invoke import PROBES
 from simpul_server.error_registry import HeadTooLarge, HostUnknown, MethodNotAllowed, OriginForeign, RequestMalformed
 from simpul_server.errors import SimpulError
 from simpul_server.http.exchange import Head, RequestHandler
-from simpul_server.http.known_heads import HEAD_END, KnownHeads
 from simpul_server.http.problem import Headers
+from simpul_server.http.protocol.known_heads import HEAD_END, KnownHeads
 from simpul_server.http.routes import Routes
 from simpul_server.http.trusted_hosts import HOST_REFUSAL, TrustedHosts
 from simpul_server.settings.config import Config

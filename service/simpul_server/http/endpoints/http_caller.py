@@ -68,7 +68,7 @@ class HttpCaller(RemoteCaller):
 
 
 class ConnectedCaller(HttpCaller):
-    """The client of a request on the fast path, which bypasses ASGI (see protocol.py)."""
+    """The client of a request on the fast path, which bypasses ASGI (see http/protocol/fast_path.py)."""
 
     connection: WatchedConnection
 

@@ -17,8 +17,8 @@ from msgspec import inspect as types
 from simpul.common.saved_text import NotUnicode, text_of
 
 from simpul_server.api.names import RequestId
-from simpul_server.http.body import GOT_A_FRACTION, decode
-from simpul_server.http.text_count import alternatives
+from simpul_server.http.codec.body import GOT_A_FRACTION, decode
+from simpul_server.http.codec.text_count import alternatives
 
 _NULL = b"null"
 _ABOUT_A_HOLD = "metadata"

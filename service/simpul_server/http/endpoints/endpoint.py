@@ -12,9 +12,9 @@ from simpul_server.api.memory_classes import REFUSED_FROM
 from simpul_server.api.operation import Operation, Services
 from simpul_server.api.read import Read
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
-from simpul_server.http.body import read_body
+from simpul_server.http.codec.body import read_body
+from simpul_server.http.endpoints.http_caller import AsgiCaller
 from simpul_server.http.exchange import Exchange, Head, RequestHandler
-from simpul_server.http.http_caller import AsgiCaller
 from simpul_server.http.problem import Headers, HttpResponse, headers_of
 from simpul_server.settings.config import Config
 
@@ -46,7 +46,7 @@ class Endpoint:
         raise NotImplementedError
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """The endpoint as an ASGI application. `simpul_server.http.protocol` calls `handle` directly.
+        """The endpoint as an ASGI application. `simpul_server.http.protocol.fast_path` calls `handle` directly.
 
         It runs in a task of its own. Middleware with a timeout would otherwise cancel it during a call to Redis, and
         nothing could roll back what that call grants.

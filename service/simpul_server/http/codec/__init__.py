@@ -1,0 +1,1 @@
+"""Decodes the body, path, query and headers of a request, and compresses responses."""

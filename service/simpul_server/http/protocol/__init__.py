@@ -1,0 +1,1 @@
+"""Connections: they parse requests, and serve operations and reads without ASGI."""
