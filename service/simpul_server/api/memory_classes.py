@@ -31,7 +31,7 @@ class Level(IntEnum):
     FULL = 4
     """At `maxmemory`, where Redis itself refuses a script whose first write needs memory."""
     OVERDRAWN = 5
-    """A level that is never measured. It marks the writes of steps, which pass until `Overdraft` has no credit left."""
+    """A level that is never measured. It marks the writes of steps, which pass until `MemoryCredit` is used up."""
 
 
 POINTS_ABOVE_LIMIT = {Level.LIMIT: 0, Level.SHORT: 5, Level.CRITICAL: 10}

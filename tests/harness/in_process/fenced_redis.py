@@ -97,7 +97,7 @@ class Primary(BlockingRedis):
     def explain(self, error: Exception) -> None:
         self.explained.append(error)
 
-    def doubt_rights(self) -> None:
+    def recheck_rights(self) -> None:
         self.has_doubtful_rights = True
 
 

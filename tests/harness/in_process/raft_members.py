@@ -70,7 +70,7 @@ class Members:
 
     def report(self, leader: Member, id: NodeId, **about: Any) -> None:
         """Deliver a state report of that node to the leader."""
-        usual = {"generation": 0, "old_leases_ms": 0, "is_troubled": False, "shipped": "", "loaded": {}, "redis": {}}
+        usual = {"generation": 0, "old_leases_ms": 0, "has_mismatch": False, "shipped": "", "loaded": {}, "redis": {}}
         leader.statuses.record(Report(id, **{**usual, "log_version": VERSION, **about}), leader.machine.state)
 
     def begin_to_join(self, id: NodeId) -> Member:

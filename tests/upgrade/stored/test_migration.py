@@ -42,7 +42,7 @@ class Migration:
 
     async def settle(self, leader: Layouts | None = None) -> None:
         there: Any = {link: link.incarnation for link in self.redis.links}
-        await (leader or self.leader()).settle(there)
+        await (leader or self.leader()).reconcile(there)
 
     def data(self) -> list[Any]:
         """Without the lifetimes of keys, and in one order."""

@@ -17,7 +17,7 @@ from simpul_server.decisions.generations.core.raise_limit import RAISES_AN_HOUR
 from simpul_server.decisions.generations.core.records import Foreign, Records
 from simpul_server.decisions.generations.core.verdict import Verdict, is_no_primary_replaced, judge
 from simpul_server.decisions.generations.execute import FenceWriter, Proposer
-from simpul_server.decisions.generations.observe import Disputed, Inspector, Objectors
+from simpul_server.decisions.generations.observe import Disputed, FindOpposingNodes, Inspector
 from simpul_server.decisions.generations.primary_checks import Connected, PrimaryChecks
 from simpul_server.decisions.generations.restoration import Restoration
 from simpul_server.decisions.node.fence_scripts import Refused
@@ -30,10 +30,10 @@ __all__ = ["Disputed", "Foreign", "GenerationControl", "ResponseFields"]
 
 
 class ResponseFields(NamedTuple):
-    """What the response to a node's report says about Redis. `reports.Answer` describes the fields."""
+    """What the response to a node's report says about Redis. `reports.ReportResponse` describes the fields."""
 
     tokens: tuple[int, ...]
-    doubt_ended_ms_ago: int | None
+    holds_complete_for_ms: int | None
     redis_times_ms: tuple[int, ...]
     clock_warnings: tuple[str, ...]
 
@@ -92,7 +92,7 @@ class GenerationControl:
         clocks = self._inspector.clocks
         return ResponseFields(
             self._inspector.tokens.all(),
-            self._restoration.doubt_ended_ms_ago(),
+            self._restoration.holds_complete_for_ms(),
             clocks.time.times_ms_at(report_arrived_at),
             clocks.warnings(),
         )
@@ -112,7 +112,7 @@ class GenerationControl:
 
     # The pass
 
-    async def fence(self, objectors: Objectors) -> None:
+    async def fence(self, opposing_nodes: FindOpposingNodes) -> None:
         """Steps 1 to 3. Raises Foreign, Disputed, Refused, or the errors of the store and of decisions."""
         self._checks.begin_pass()
         # The connections are read only once. Changes during this pass are left to the next one.
@@ -120,7 +120,7 @@ class GenerationControl:
         if not self._is_check_due(connected):
             self._inspector.clocks.poll()
             return
-        inspection = await self._inspect(connected, objectors)
+        inspection = await self._inspect(connected, opposing_nodes)
         state = self._machine.state
         if awaits_first_generation(state) and not inspection.has_all_primaries:
             return
@@ -133,7 +133,7 @@ class GenerationControl:
 
     async def restore(self) -> None:
         """Step 4. Raises NotCommitted, or the error of a primary if none has worked in this pass."""
-        await self._restoration.settle()
+        await self._restoration.reconcile()
         if not self._checks.has_working_primary():
             self._checks.raise_first()
 
@@ -145,10 +145,10 @@ class GenerationControl:
             return False
         return self._checks.is_check_due(connected) or self._inspector.clocks.has_jump
 
-    async def _inspect(self, connected: Connected, objectors: Objectors) -> _Inspection:
+    async def _inspect(self, connected: Connected, opposing_nodes: FindOpposingNodes) -> _Inspection:
         were_all_connected = self._checks.are_all_connected()
         self._checks.begin_check()
-        await self._inspector.check_new_primaries(connected, objectors)
+        await self._inspector.check_new_primaries(connected, opposing_nodes)
         state = self._machine.state
         in_sync_index = state.in_sync_index
         self._records.on_check_began()

@@ -99,7 +99,7 @@ class FenceWriter:
 
     async def migrate(self, link: Link, incarnation: Incarnation) -> None:
         """Returns when the data has a layout that the active scripts read."""
-        await self._layouts.settle({link: incarnation})
+        await self._layouts.reconcile({link: incarnation})
 
     async def try_write(self, link: Link) -> None:
         if partitions := self._primaries.partitions_of(link):

@@ -67,7 +67,7 @@ class Layouts:
         self._primaries = primaries
         self._progress: dict[Link, _Progress] = {}
 
-    async def settle(self, connected: Mapping[Link, Incarnation]) -> None:
+    async def reconcile(self, connected: Mapping[Link, Incarnation]) -> None:
         """Return when all partitions at these primaries have a layout that the active scripts read.
 
         Raises Refused for a later layout, and while a migration is in progress. Raises the store's errors.

@@ -28,7 +28,7 @@ from simpul_server.store.fence_format import generation_of, open_fence
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.topology.primaries import Primaries
 
-Objectors = Callable[[str, Collection[str]], tuple[str, ...]]
+FindOpposingNodes = Callable[[str, Collection[str]], tuple[str, ...]]
 """Returns the names of the nodes that object to accepting a Redis process, given all processes that the leader
 reaches."""
 
@@ -73,13 +73,13 @@ class Inspector:
             if is_accepted_primary(incarnation, accepted) and self._primaries.partitions_of(link)
         )
 
-    async def check_new_primaries(self, connected: Connected, objectors: Objectors) -> None:
+    async def check_new_primaries(self, connected: Connected, opposing_nodes: FindOpposingNodes) -> None:
         """Raises Disputed or Refused if one of them must not be accepted, and the store's errors."""
         seen = [incarnation.run_id for incarnation in connected.values()]
         for link, incarnation in connected.items():
             if is_accepted_primary(incarnation, self._machine.state.primaries):
                 continue
-            if against := objectors(incarnation.run_id, seen):
+            if against := opposing_nodes(incarnation.run_id, seen):
                 raise Disputed(
                     f"the leader reaches a different Redis at {link.address} than {', '.join(against)}, which reach "
                     "the accepted one: check REDIS_URL on every node"

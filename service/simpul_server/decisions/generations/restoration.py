@@ -104,18 +104,18 @@ class Restoration:
         """How many seconds no lock is granted yet in some partition, as far as this node knows."""
         return quarantine.left_s(self._records, steady_s())
 
-    def doubt_ended_ms_ago(self) -> int | None:
+    def holds_complete_for_ms(self) -> int | None:
         """For how long no hold has had a change that Redis lacks; None if that is not known of all partitions."""
         if self._generation != self._machine.state.generation:
             return None
-        passed_s = quarantine.doubt_ended_s_ago(self._records, self._restored, steady_s())
+        passed_s = quarantine.holds_complete_for_s(self._records, self._restored, steady_s())
         return None if passed_s is None else int(passed_s * 1000 / DRIFT_FACTOR)
 
     def old_leases_ms(self) -> int:
         """How long leases of older generations can still run. Raises NotCommitted if that is not known any more."""
         return self._unrestored_leases_ms(Restored())
 
-    async def settle(self) -> None:
+    async def reconcile(self) -> None:
         """Restore and open the closed partitions, and shorten quarantines.
 
         Errors of single primaries are recorded in `PrimaryChecks`. Raises NotCommitted. After any error, it must be
@@ -226,10 +226,10 @@ class Restoration:
 
         pages = [page for node_pages in responses.values() for page in node_pages]
         holds = latest_holds(hold.after(known_at - came_at) for came_at, page in pages for hold in page.holds)
-        by_partition, doubtful_ms = self._without_forced(holds, partitions)
+        by_partition, omitted_ms = self._without_forced(holds, partitions)
         forgotten = [(came_at, page) for came_at, page in pages if page.forgotten_left_ms]
-        if doubtful_ms:
-            forgotten.append((known_at, Page([], forgotten_left_ms=doubtful_ms, forgot_ago_ms=0)))
+        if omitted_ms:
+            forgotten.append((known_at, Page([], forgotten_left_ms=omitted_ms, forgot_ago_ms=0)))
 
         restored = await self._each(partitions, partial(self._write, by_partition, known_at))
         self._records.on_restoration(restored)
@@ -247,11 +247,11 @@ class Restoration:
         """`forgotten`: the pages that report running leases which were not restored."""
         responders = frozenset(node for node, pages in responses.items() if pages)
         forgotten_end_at = 0.0
-        doubt_until = self._node_statuses.granted_until(state, responders)
+        last_missed_change_at = self._node_statuses.granted_until(state, responders)
         for came_at, page in forgotten:
             forgotten_end_at = max(forgotten_end_at, came_at + page.forgotten_left_ms / 1000)
-            doubt_until = max(doubt_until, came_at - page.forgot_ago_ms / 1000 / DRIFT_FACTOR)
-        return Restored(responders, forgotten_end_at, doubt_until)
+            last_missed_change_at = max(last_missed_change_at, came_at - page.forgot_ago_ms / 1000 / DRIFT_FACTOR)
+        return Restored(responders, forgotten_end_at, last_missed_change_at)
 
     def _nodes_with_unknown_leases(self, responses: Mapping[NodeId, _Pages]) -> list[str]:
         """The names of the nodes that did not respond, or have forgotten leases that may still run."""
@@ -267,7 +267,7 @@ class Restoration:
     ) -> tuple[dict[Partition, list[KnownHold]], int]:
         """The holds of each of these partitions, with forced releases applied. A hold that is too old to check against
         them is omitted. The second value is how long the omitted holds last, in ms."""
-        state, doubtful_ms = self._machine.state, 0
+        state, omitted_ms = self._machine.state, 0
         by_prefix: defaultdict[bytes, list[KnownHold]] = defaultdict(list)
         prefix_length = len(self._records.partitions[0].lock)
         for hold in holds:
@@ -279,10 +279,10 @@ class Restoration:
                 if forced_releases.has_ended(state, partition.number, hold.token):
                     kept[partition].append(ended(hold))
                 elif hold.left_ms and forced_releases.may_have_ended(state, partition.number, hold.token):
-                    doubtful_ms = max(doubtful_ms, hold.left_ms)
+                    omitted_ms = max(omitted_ms, hold.left_ms)
                 else:
                     kept[partition].append(hold)
-        return kept, doubtful_ms
+        return kept, omitted_ms
 
     async def _write(self, holds: Mapping[Partition, list[KnownHold]], known_at: float, partition: Partition) -> None:
         """Merges a partition's holds into Redis, in batches. Their remaining times are those at `known_at`."""

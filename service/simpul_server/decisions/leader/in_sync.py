@@ -153,7 +153,7 @@ class InSyncControl:
         reached = {incarnation.run_id for incarnation in connected.values()}
         return tuple(_with_complete(new, new.replicas) if new.primary in reached else new for new in sets)
 
-    async def settle(self) -> None:
+    async def reconcile(self) -> None:
         """Propose new sets if they have changed. Raises the errors of the store and of decisions."""
         state = self._machine.state
         generation, index, before = state.generation, state.in_sync_index, state.in_sync

@@ -251,7 +251,7 @@ class Membership:
         often needed because they are gone. If such a node returns with an earlier release, it takes no part until it is
         upgraded, and loses nothing.
         """
-        if not self._node_statuses.is_settled(self._machine.state):
+        if not self._node_statuses.has_waited_for_reports(self._machine.state):
             raise NotCommitted(reason="the leader is new, and not all nodes have reported their release yet")
         known = self._machine.state.nodes
         for node, latest in self._node_statuses.latest.items():

@@ -66,8 +66,8 @@ class NodeStatuses:
 
     def track_redis_access(self, state: State) -> None:
         """Note which nodes cannot reach a primary that a live node reaches. Call this before `able_owners`."""
-        blessed = {primary.run_id for primary in state.primaries}
-        reached = {node: blessed.intersection(latest.report.run_ids) for node, latest in self.latest.items()}
+        accepted = {primary.run_id for primary in state.primaries}
+        reached = {node: accepted.intersection(latest.report.run_ids) for node, latest in self.latest.items()}
         reachable = {run_id for node in self.live(state) for run_id in reached[node]}
         now = self._clock()
         for node, run_ids in reached.items():
@@ -106,19 +106,19 @@ class NodeStatuses:
         able = tuple(node for node in live if node not in cut_off)
         return able or live
 
-    def voter_with_redis(self, state: State, voters: Collection[NodeId], *, blessed: bool) -> NodeId | None:
-        """A live voter that is connected to Redis, according to its last report. With `blessed`, this must be a Redis
-        that the cluster has accepted.
+    def voter_with_redis(self, state: State, voters: Collection[NodeId], *, must_be_accepted: bool) -> NodeId | None:
+        """A live voter that is connected to Redis, according to its last report. With `must_be_accepted`, this must
+        be a Redis that the cluster has accepted.
         """
         wanted = {primary.run_id for primary in state.primaries}
         for node in self.live(state):
             run_ids = self.latest[node].report.run_ids
-            reached = wanted.intersection(run_ids) if blessed else run_ids
+            reached = wanted.intersection(run_ids) if must_be_accepted else run_ids
             if reached and node in voters:
                 return node
         return None
 
-    def objectors(self, run_id: str, seen: Collection[str], state: State) -> tuple[NodeId, ...]:
+    def opposing_nodes(self, run_id: str, seen: Collection[str], state: State) -> tuple[NodeId, ...]:
         """The live nodes that object to accepting the Redis process `run_id`. They still reach an accepted process that
         is not among those that the leader has `seen`. They are outvoted if more live nodes reach the new process.
 
@@ -136,7 +136,7 @@ class NodeStatuses:
         lineages = (lineage for node in self.live(state) for lineage in self.latest[node].report.lineages.values())
         return {lineage.current_id for lineage in lineages if replication_id and lineage.earlier_id == replication_id}
 
-    def is_settled(self, state: State) -> bool:
+    def has_waited_for_reports(self, state: State) -> bool:
         """Whether every node has reported, or has had enough time to do so."""
         waited_s = self._clock() - self.taken_at
         return all(node in self.latest for node in state.nodes) or waited_s > state.setting("owner_silent_ms") / 1000

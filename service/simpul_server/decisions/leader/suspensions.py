@@ -39,7 +39,7 @@ class Suspensions:
         self._members = members
         self._shipped = shipped
 
-    async def settle(self, is_in_term: Callable[[], bool]) -> None:
+    async def reconcile(self, is_in_term: Callable[[], bool]) -> None:
         """Suspend the members whose leases have ended. Raises the errors of decisions."""
         for node in self._members():
             if not self._is_due(node) or not self._can_all_read():

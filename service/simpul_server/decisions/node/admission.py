@@ -3,7 +3,7 @@
 import asyncio
 from typing import Protocol
 
-from simpul_server.decisions.node.reports import Answer, Reporting
+from simpul_server.decisions.node.reports import Reporting, ReportResponse
 from simpul_server.decisions.node.stored_sets import layout_refusal
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import InSync
@@ -56,7 +56,7 @@ class Admission:
             async with asyncio.timeout(ACCEPTANCE_TIMEOUT_S):
                 while not await self._accepts(link, incarnation):
                     fence_changed = self._fence.changed
-                    response = await self._reporting.report_trouble()
+                    response = await self._reporting.report_mismatch()
                     if not await self._accepts(link, incarnation):
                         if (refusal := self._refusal_at(link, response)) and refusal.detail != explained:
                             link.explain(refusal)
@@ -73,11 +73,11 @@ class Admission:
         partitions = self._primaries.partitions_of(link)
         return await self._fence.tokens.find_rollback(link, partitions, self._fence.generation) is None
 
-    def _refusal_at(self, link: Link, response: Answer | None) -> SimpulError | None:
+    def _refusal_at(self, link: Link, response: ReportResponse | None) -> SimpulError | None:
         partitions = [partition.number for partition in self._primaries.partitions_of(link)]
         return response.error_for(partitions) if response is not None else None
 
-    def _admission_error(self, link: Link, response: Answer | None) -> SimpulError:
+    def _admission_error(self, link: Link, response: ReportResponse | None) -> SimpulError:
         if newer := layout_refusal(self._machine.state.layout, link.address):
             return newer
         if response is not None and response.foreign:
@@ -89,13 +89,13 @@ class Admission:
         accepted = ", ".join(primary.run_id[:8] for primary in self._machine.state.primaries) or "none yet"
         return StoreUnblessed(address=link.address, incarnation=accepted, reason=self._why_unaccepted(response))
 
-    def _why_unaccepted(self, response: Answer | None) -> str:
+    def _why_unaccepted(self, response: ReportResponse | None) -> str:
         if has_wrong_url(self._primaries, self._machine.state):
             return WRONG_URL
         if response is None:
             return "there is no leader to accept it"
-        if response.trouble:
-            return response.trouble
+        if response.mismatch:
+            return response.mismatch
         if not self._machine.state.primaries:
             return "the leader has not accepted a Redis yet"
         return "the leader reaches a different Redis"

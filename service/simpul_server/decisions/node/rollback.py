@@ -76,7 +76,7 @@ class RollbackWatch(background.Daemon, work="detecting Redis rollbacks"):
 
     async def _check(self, link: Link, partition: Partition, *, was_used: bool) -> None:
         if await self._tokens.find_rollback(link, (partition,), self._machine.state.generation):
-            await self._reporting.report_trouble()
+            await self._reporting.report_mismatch()
         elif was_used:
             reply: Reply = await self._scripts.call(RAISE_TOKEN_COUNTER, partition)
             self._tokens.note(partition, reply.token)

@@ -46,7 +46,7 @@ class EarlierLeases:
         self._started_at = steady_s()
         self._found: Cover | None = None
         """The announcement that the earlier processes left."""
-        self.is_settled = False
+        self.is_ready = False
         self._record = lease_file.read_and_delete(path)
         """The stored record, until it is loaded or rejected."""
         self.is_accounted = False
@@ -55,7 +55,7 @@ class EarlierLeases:
             self._record.load(leases)
             self._record, self.is_accounted = None, True
 
-    async def settle(self) -> None:
+    async def take_into_account(self) -> None:
         """Take account of leases from earlier processes. Until this is done, nothing may be granted or announced,
         and no report may be sent. The known holds are complete as soon as `is_accounted` is true.
 
@@ -73,7 +73,7 @@ class EarlierLeases:
             await self._renew_announcement(self._found)
         elif not self._is_disk_new:
             self._announcement.invalidate()  # its first grant after it has registered outdates older records
-        self.is_settled = True
+        self.is_ready = True
 
     def _account_for_earlier_processes(self, found: Cover) -> None:
         if self._machine.state.have_leases_expired(self._announcement.node):
@@ -110,7 +110,7 @@ class EarlierLeases:
 
         Raises NotCommitted. Then it must be called again.
         """
-        if not self.is_settled:
+        if not self.is_ready:
             raise NotCommitted(reason="the leader does not know yet which leases it granted before it was started")
         if self._announcement.node in self._machine.state.suspensions:
             raise NotCommitted(reason="the other nodes do not count the leader's leases again yet")

@@ -64,7 +64,7 @@ class ChangeSetting(msgspec.Struct, array_like=True, frozen=True, tag="change_se
     releases can read the log."""
 
 
-class Blessed(msgspec.Struct, array_like=True, frozen=True):
+class AcceptedPrimary(msgspec.Struct, array_like=True, frozen=True):
     """The identity of a running Redis primary that the cluster has accepted."""
 
     run_id: Short
@@ -78,7 +78,7 @@ class RaiseGeneration(msgspec.Struct, array_like=True, frozen=True, tag="raise_g
 
     expected: int
     number: int
-    primaries: tuple[Blessed, ...]
+    primaries: tuple[AcceptedPrimary, ...]
     why: Sentence
     hold_ms: int = 0
     is_loss_certain: bool = True

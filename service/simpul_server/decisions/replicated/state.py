@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import msgspec
 
-from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS, Blessed, Choice, InSync, Outcome
+from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS, AcceptedPrimary, Choice, InSync, Outcome
 
 LEASE_COVER_MS_DEFAULT = 60_000
 """The longest lease that others assume for a node that has announced none."""
@@ -24,7 +24,7 @@ class Generation(msgspec.Struct, array_like=True, frozen=True):
     number: int
     why: str
     at_ms: int
-    primaries: tuple[Blessed, ...]
+    primaries: tuple[AcceptedPrimary, ...]
     hold_ms: int = 0
     """How long leases can run that were granted by a cluster whose data was taken over."""
     is_loss_certain: bool = True
@@ -177,7 +177,7 @@ class State(msgspec.Struct, array_like=True):
         return self.generations[-1].number if self.generations else 0
 
     @property
-    def primaries(self) -> tuple[Blessed, ...]:
+    def primaries(self) -> tuple[AcceptedPrimary, ...]:
         return self.generations[-1].primaries if self.generations else ()
 
     @property

@@ -15,8 +15,8 @@ from simpul_server.error_registry import LongLeaseRefused, StoreNearlyFull
 from simpul_server.errors import SimpulError
 from simpul_server.limits import LEASE_MS_SHORT
 from simpul_server.store.connection.eviction_budget import EvictionBudget
+from simpul_server.store.connection.memory_credit import MemoryCredit
 from simpul_server.store.connection.memory_meter import MemoryMeter
-from simpul_server.store.connection.overdraft import Overdraft
 
 RESUMES_POINTS_BELOW = 5
 """New work is accepted again when memory use is this many percentage points below the limit. Without this gap, each
@@ -49,7 +49,7 @@ class MemoryLimit:
         self._refuse = refuse
         self.meter = MemoryMeter(request_info)
         self.eviction = EvictionBudget(self.meter, percent_max)
-        self.overdraft = Overdraft(self.meter)
+        self.credit = MemoryCredit(self.meter)
         self._room = math.inf
         """How many bytes were free below the limit when memory use was last read."""
         self._changed = asyncio.Event()
@@ -98,12 +98,12 @@ class MemoryLimit:
         self.meter.count(size)
 
     def _is_full_without_credit(self) -> bool:
-        """Whether Redis is at `maxmemory`, and `Overdraft` has no credit.
+        """Whether Redis is at `maxmemory`, and `MemoryCredit` has no credit.
 
         A write is then not even sent. It would enlarge a buffer in Redis, and the later release of that buffer would
         look like freed memory, and renew the credit.
         """
-        return self.level is Level.FULL and not self.overdraft.has_credit()
+        return self.level is Level.FULL and not self.credit.has_credit()
 
     async def wait_for_eviction(self) -> None:
         """Return when there is room below the limit, or `level` says that there is none."""
@@ -122,7 +122,7 @@ class MemoryLimit:
     def update(self, info: bytes) -> None:
         used_before = self.meter.used
         self.meter.update(info)
-        self.overdraft.on_poll(self.meter.used - used_before)
+        self.credit.on_poll(self.meter.used - used_before)
         self.eviction.on_poll()
         has_evictor = self.on_update is not None
         self._decide(eviction_may_make_room=has_evictor)

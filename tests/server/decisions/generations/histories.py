@@ -187,7 +187,7 @@ class History:
         self.now_s += 1
         control, running = self.control, asyncio.all_tasks()
         try:
-            await control.fence(lambda *_: self.objectors)
+            await control.fence(lambda *_: self.opposing_nodes)
             await control.restore()
         except (Refused, SimpulError, Disputed, Foreign) as error:
             self.record("error:", repr(error))
@@ -195,7 +195,7 @@ class History:
         trouble, refusals = control.partial_failure()
         fields = control.response_fields(self.now_s)
         self.record("failures:", trouble, [list(refusal.partitions) for refusal in refusals])
-        self.record("quarantine:", control.quarantine_left_s(), fields.doubt_ended_ms_ago)
+        self.record("quarantine:", control.quarantine_left_s(), fields.holds_complete_for_ms)
         self.record("clocks:", fields.redis_times_ms[:PARTITIONS], fields.clock_warnings)
 
     # The log and the node, as the leader sees them
@@ -253,7 +253,7 @@ class History:
         self.control.take_over(lambda: self.is_in_term)
 
     def repair(self):
-        self.is_in_term, self.proposals, self.objectors = True, "succeed", ()
+        self.is_in_term, self.proposals, self.opposing_nodes = True, "succeed", ()
         self.is_node_silent, self.forgotten_ms = False, 0
         for link in self.redis.links:
             link.on_call, link.answers_lost, link.errors = {}, set(), {}
@@ -268,7 +268,7 @@ class History:
         self.proposals = self.random.choice(("fail", "commit without a response"))
 
     def dispute(self):
-        self.objectors = ("n2", "n3")
+        self.opposing_nodes = ("n2", "n3")
 
     def silence_node(self):
         self.is_node_silent = True

@@ -50,7 +50,7 @@ def test_stored_text_of_an_emptying_is_unchanged_and_recognized(origin, losses, 
         ),
         (ADDED, {}, "the primary at r was added to Redis Cluster"),
         (SAME, {"clock_jump_ms": 2_540}, "the clock of Redis at r went ahead by 2.5 s"),
-        (SAME, {"is_in_doubt": True}, "Redis at r may have lost its latest writes"),
+        (SAME, {"is_fence_ambiguous": True}, "Redis at r may have lost its latest writes"),
         (SAME, {"is_unfenced": True}, "Redis at r had not received the last generation, and nothing was lost"),
         (
             SAME,
@@ -79,8 +79,10 @@ def every_verdict():
     findings = [finding for kind in Found if (finding := Finding(kind, 8, "theirs")).suggests_loss]
     all_losses = [losses for count in range(3) for losses in product(findings, repeat=count)]
     origins = [Origin(*flags) for flags in product((False, True), repeat=len(Origin._fields))]
-    for origin, losses, (is_unfenced, is_in_doubt), jump_ms in product(origins, all_losses, MARKS, (None, 2_540)):
-        facts = {"is_unfenced": is_unfenced, "is_in_doubt": is_in_doubt, "clock_jump_ms": jump_ms}
+    for origin, losses, (is_unfenced, is_fence_ambiguous), jump_ms in product(
+        origins, all_losses, MARKS, (None, 2_540)
+    ):
+        facts = {"is_unfenced": is_unfenced, "is_fence_ambiguous": is_fence_ambiguous, "clock_jump_ms": jump_ms}
         yield Verdict("r", PARTITIONS, origin, losses=losses, **facts)
 
 

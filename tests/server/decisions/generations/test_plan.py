@@ -12,7 +12,7 @@ from simpul_server.decisions.generations.core import plan
 from simpul_server.decisions.generations.core.finding import Finding, Found
 from simpul_server.decisions.generations.core.records import Records
 from simpul_server.decisions.generations.core.verdict import Observation, compare_fences, judge, origin_of
-from simpul_server.decisions.replicated.accepted import as_blessed
+from simpul_server.decisions.replicated.accepted import as_accepted
 from simpul_server.decisions.replicated.commands import InSync, Replica
 from simpul_server.decisions.replicated.state import Generation, State
 from simpul_server.keys import Keys
@@ -111,7 +111,7 @@ UNTROUBLED = Seen()
 
 
 def decide(first, second=UNTROUBLED):
-    accepted = (as_blessed(ACCEPTED),)
+    accepted = (as_accepted(ACCEPTED),)
     state = State(adopted={"theirs": 0}, in_sync=(InSync("accepted", "data", REPLICAS, 0),))
     state.generations = [
         Generation(CURRENT - 1, LOSS, 0, accepted),

@@ -9,7 +9,7 @@ from simpul_server.decisions.generations.core.partition import Installation, Par
 from simpul_server.decisions.generations.core.plan import NewGeneration
 from simpul_server.decisions.generations.core.records import Foreign, Records
 from simpul_server.decisions.generations.core.verdict import Origin, Verdict, is_no_primary_replaced
-from simpul_server.decisions.replicated.commands import Blessed, InSync
+from simpul_server.decisions.replicated.commands import AcceptedPrimary, InSync
 from simpul_server.decisions.replicated.rules.generations import SKIPPED_TO_MAX
 from simpul_server.decisions.replicated.state import Generation, State
 from simpul_server.keys import Keys
@@ -23,7 +23,7 @@ SETS = (InSync("a", "data", (), 0),)
 
 
 def state_in(generation, **fields):
-    accepted = (Blessed("a", "data"), Blessed("b", "data"))
+    accepted = (AcceptedPrimary("a", "data"), AcceptedPrimary("b", "data"))
     return State(generations=[Generation(n, "why", 0, accepted) for n in range(1, generation + 1)], **fields)
 
 

@@ -36,7 +36,7 @@ def test_forgotten_leases_count_like_those_of_a_missing_node(forgotten_end_at, l
 
 
 @pytest.mark.parametrize(
-    ("ends_at", "is_restored", "doubt_until", "ended_s_ago"),
+    ("ends_at", "is_restored", "last_missed_change_at", "ended_s_ago"),
     [
         pytest.param(130, True, 90, 10, id="restored"),
         pytest.param(95, False, 90, 10, id="quarantine has ended"),
@@ -45,9 +45,14 @@ def test_forgotten_leases_count_like_those_of_a_missing_node(forgotten_end_at, l
         pytest.param(130, True, 100, None, id="a missing node may still grant"),
     ],
 )
-def test_doubt_ends_only_when_every_partition_is_accounted_for(ends_at, is_restored, doubt_until, ended_s_ago):
+def test_doubt_ends_only_when_every_partition_is_accounted_for(
+    ends_at, is_restored, last_missed_change_at, ended_s_ago
+):
     records = Records([PARTITION])
     records.on_restoration(frozenset([PARTITION] if is_restored else []))
     if ends_at is not None:
         records.on_quarantine_reported(PARTITION, ends_at)
-    assert quarantine.doubt_ended_s_ago(records, Restored(doubt_until=doubt_until), NOW_S) == ended_s_ago
+    assert (
+        quarantine.holds_complete_for_s(records, Restored(last_missed_change_at=last_missed_change_at), NOW_S)
+        == ended_s_ago
+    )

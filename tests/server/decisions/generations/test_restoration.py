@@ -50,7 +50,7 @@ class Restoring(Leader):
 
     async def run_pass(self) -> None:
         assert await self.settle(LEASE_MS) == "done"
-        await self.restoration.settle()
+        await self.restoration.reconcile()
 
     def granting(self) -> list[int]:
         """The partitions that are open and have no quarantine. Their holds must be there."""
@@ -80,7 +80,7 @@ async def test_a_primary_that_is_away_delays_only_its_own_partitions(leader: Res
     away = leader.redis.links[1]
     there, away.incarnation = away.incarnation, None
     await leader.run_pass()
-    assert (leader.granting(), leader.restoration.doubt_ended_ms_ago()) == (FIRST, None)
+    assert (leader.granting(), leader.restoration.holds_complete_for_ms()) == (FIRST, None)
     away.incarnation = there
     await leader.run_pass()
     assert (leader.granting(), leader.generation) == (ALL, 2)
@@ -97,7 +97,7 @@ async def test_a_restoration_that_was_interrupted_is_finished_in_the_same_genera
     link = leader.redis.links[1]
     assert await leader.settle(LEASE_MS) == "done"
     link.on_call[script], link.answers_lost = lambda: "" if is_done else READ_ONLY, {script}
-    await leader.restoration.settle()
+    await leader.restoration.reconcile()
     assert [type(error) for error in leader.checks.errors.values()] == [OutcomeUnknown if is_done else Refused]
     assert (leader.granting() == FIRST) is (script != INSTALL or not is_done), "the other primary is open"
     link.on_call, link.answers_lost = {}, set()
@@ -128,15 +128,15 @@ async def test_a_primary_that_keeps_refusing_does_not_close_the_other_again(lead
     leader.is_silent = True  # so the quarantine goes on
     assert await leader.settle(LEASE_MS) == "done"
     refusing.on_call = dict.fromkeys((CHECK_WRITABLE, INSTALL, SHORTEN_QUARANTINE), lambda: READ_ONLY)
-    await leader.restoration.settle()
+    await leader.restoration.reconcile()
     working.calls.clear()
     for _ in range(2):
         assert await leader.settle(LEASE_MS) == "store_read_only"
-        await leader.restoration.settle()
+        await leader.restoration.reconcile()
     assert INSTALL not in working.calls
     leader.is_silent = False
     assert await leader.settle(LEASE_MS) == "store_read_only"
-    await leader.restoration.settle()
+    await leader.restoration.reconcile()
     assert leader.granting() == FIRST
 
 
@@ -153,7 +153,7 @@ async def test_a_node_that_leads_no_more_opens_nothing(leader: Restoring) -> Non
     assert await leader.settle(LEASE_MS) == "done"
     leader.restoration.take_over(lambda: False)
     with pytest.raises(NotCommitted):
-        await leader.restoration.settle()
+        await leader.restoration.reconcile()
     assert leader.granting() == []
 
 

@@ -79,7 +79,7 @@ class Scenario(History):
         self.now_s += 1
         running = asyncio.all_tasks()
         try:
-            await self.control.fence(lambda *_: self.objectors)
+            await self.control.fence(lambda *_: self.opposing_nodes)
             await self.control.restore()
         except (Refused, SimpulError, Disputed, Foreign) as error:
             self._print(f"the pass fails: {type(error).__name__}")

@@ -14,8 +14,8 @@ from simpul_server.decisions.leader.group.core import choice, membership, roles,
 from simpul_server.decisions.leader.group.core.choice import NoChoice, Observation
 from simpul_server.decisions.replicated import rules
 from simpul_server.decisions.replicated.commands import (
+    AcceptedPrimary,
     BeginGeneration,
-    Blessed,
     ChoosePrimary,
     InSync,
     KeepInSync,
@@ -134,7 +134,7 @@ class Log(NamedTuple):
     """The part of the replicated state that a group uses, in a form that can be hashed."""
 
     generation: int = 0
-    primary: Blessed | None = None
+    primary: AcceptedPrimary | None = None
     in_sync: tuple[InSync, ...] = ()
     index: int = 0
     group: bytes = msgspec.msgpack.encode(None)
@@ -432,9 +432,9 @@ class World(NamedTuple):
         return world
 
 
-def _identity(primary: Server) -> Blessed:
+def _identity(primary: Server) -> AcceptedPrimary:
     """As `Incarnation.is_same`, this ignores the new id of a first backlog."""
-    return Blessed(primary.run_id, primary.replication_id.removesuffix("+"))
+    return AcceptedPrimary(primary.run_id, primary.replication_id.removesuffix("+"))
 
 
 def _member(server: Server) -> Replica:

@@ -187,7 +187,7 @@ async def test_refused_request_raises_not_delivered(
     ("error", "of_nodes", "of_changes"),
     [(NotDelivered("no leader"), NotCommitted, NotCommitted), (Unreachable("lost"), NotCommitted, DecisionUnknown)],
 )
-async def test_change_without_a_response_is_in_doubt_only_if_it_may_have_been_delivered(
+async def test_change_without_a_response_is_fence_ambiguous_only_if_it_may_have_been_delivered(
     error: Exception, of_nodes: Any, of_changes: Any
 ) -> None:
     async def nobody() -> None:

@@ -144,7 +144,7 @@ async def test_changes_asked_at_once_are_made_one_after_the_other(cluster: Clust
     assert {*both} == {"done", "member_unknown"}
 
 
-async def test_uncommitted_change_is_in_doubt_and_the_next_one_is_refused(cluster: Cluster) -> None:
+async def test_uncommitted_change_is_fence_ambiguous_and_the_next_one_is_refused(cluster: Cluster) -> None:
     for id in (cluster.one, cluster.other):
         cluster.all[id].disk.hangs = True
     both = await asyncio.gather(*(cluster.change("add", f"http://{name}#disk") for name in "de"))

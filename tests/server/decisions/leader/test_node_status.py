@@ -5,7 +5,7 @@ import pytest
 from simpul_server.decisions.leader import node_status
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.node.reports import Report
-from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS, Blessed, ChangeSetting
+from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS, AcceptedPrimary, ChangeSetting
 from simpul_server.decisions.replicated.state import LEASE_COVER_MS_DEFAULT, Cover, Generation, Node, State
 
 ONE, TWO = "http://one", "http://two"
@@ -30,7 +30,7 @@ class Clock:
 def state_of(generation: int = 2, hold_ms: int = 0) -> State:
     return State(
         nodes={ONE: Node("one", "d1"), TWO: Node("two", "d2")},
-        generations=[Generation(generation, "why", 0, (Blessed("r", "i"),), hold_ms)],
+        generations=[Generation(generation, "why", 0, (AcceptedPrimary("r", "i"),), hold_ms)],
     )
 
 
@@ -211,7 +211,7 @@ def test_node_without_a_redis_that_another_reaches_stops_owning_partitions() -> 
 
 def test_node_without_one_of_several_primaries_owns_no_partitions_unless_all_lack_one() -> None:
     clock, state = Clock(), state_of()
-    state.generations = [Generation(2, "why", 0, (Blessed("r", "i"), Blessed("s", "j")))]
+    state.generations = [Generation(2, "why", 0, (AcceptedPrimary("r", "i"), AcceptedPrimary("s", "j")))]
     node_statuses = NodeStatuses(clock)
 
     def able(of_one: str, of_two: str) -> tuple[str, ...]:
@@ -239,14 +239,14 @@ def test_a_live_node_that_is_connected_to_redis_is_found() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
     node_statuses.record(report(ONE), state)
-    assert node_statuses.voter_with_redis(state, (ONE, TWO), blessed=False) is None
+    assert node_statuses.voter_with_redis(state, (ONE, TWO), must_be_accepted=False) is None
     node_statuses.record(connected(TWO, "other"), state)
-    assert node_statuses.voter_with_redis(state, (ONE, TWO), blessed=False) == TWO
-    assert node_statuses.voter_with_redis(state, (ONE, TWO), blessed=True) is None
+    assert node_statuses.voter_with_redis(state, (ONE, TWO), must_be_accepted=False) == TWO
+    assert node_statuses.voter_with_redis(state, (ONE, TWO), must_be_accepted=True) is None
     node_statuses.record(connected(TWO, "r"), state)
-    assert node_statuses.voter_with_redis(state, (ONE, TWO), blessed=True) == TWO
+    assert node_statuses.voter_with_redis(state, (ONE, TWO), must_be_accepted=True) == TWO
     clock.now += 60
-    assert node_statuses.voter_with_redis(state, (ONE, TWO), blessed=True) is None
+    assert node_statuses.voter_with_redis(state, (ONE, TWO), must_be_accepted=True) is None
 
 
 def connected(node: str, *run_ids: str) -> Report:
@@ -258,13 +258,13 @@ def test_new_redis_is_accepted_once_more_nodes_reach_it_than_the_old_one() -> No
     state.nodes["http://three"] = Node("three", "d3")
     node_statuses = NodeStatuses(Clock())
     node_statuses.record(connected(ONE, "new"), state)
-    assert node_statuses.objectors("new", ["new"], state) == (), "nobody speaks for the old one"
+    assert node_statuses.opposing_nodes("new", ["new"], state) == (), "nobody speaks for the old one"
     node_statuses.record(connected(TWO, "r"), state)
-    assert node_statuses.objectors("new", ["new"], state) == (TWO,), "one against one"
+    assert node_statuses.opposing_nodes("new", ["new"], state) == (TWO,), "one against one"
     node_statuses.record(connected("http://three", "r"), state)
-    assert node_statuses.objectors("new", ["new"], state) == (TWO, "http://three")
+    assert node_statuses.opposing_nodes("new", ["new"], state) == (TWO, "http://three")
     node_statuses.record(connected("http://three", "new"), state)
-    assert node_statuses.objectors("new", ["new"], state) == ()
+    assert node_statuses.opposing_nodes("new", ["new"], state) == ()
 
 
 def test_other_primary_that_the_leader_also_reaches_is_no_vote_against_a_new_redis() -> None:
@@ -272,21 +272,21 @@ def test_other_primary_that_the_leader_also_reaches_is_no_vote_against_a_new_red
     node_statuses = NodeStatuses(Clock())
     node_statuses.record(connected(ONE, "r", "new"), state)
     node_statuses.record(connected(TWO, "r"), state)
-    assert node_statuses.objectors("new", ["r", "new"], state) == ()
+    assert node_statuses.opposing_nodes("new", ["r", "new"], state) == ()
 
 
 def test_nothing_is_concluded_before_every_node_had_the_time_to_report() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
     node_statuses.record(report(ONE), state)
-    assert not node_statuses.is_settled(state)
+    assert not node_statuses.has_waited_for_reports(state)
     node_statuses.record(report(TWO), state)
-    assert node_statuses.is_settled(state)
+    assert node_statuses.has_waited_for_reports(state)
     node_statuses.take_over()
     clock.now += CLUSTER_SETTINGS["owner_silent_ms"].default / 1000
-    assert not node_statuses.is_settled(state)
+    assert not node_statuses.has_waited_for_reports(state)
     clock.now += 0.001
-    assert node_statuses.is_settled(state)
+    assert node_statuses.has_waited_for_reports(state)
 
 
 def test_record_returns_true_only_for_a_changed_report() -> None:

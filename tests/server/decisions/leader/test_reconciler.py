@@ -16,9 +16,14 @@ from simpul_server.decisions.leader.reconciler import Reconciler
 from simpul_server.decisions.leader.rollout import Rollout
 from simpul_server.decisions.leader.suspensions import Suspensions
 from simpul_server.decisions.node.fence_scripts import Refused
-from simpul_server.decisions.node.reports import Answer, Report, encoder, response_decoder
+from simpul_server.decisions.node.reports import Report, ReportResponse, encoder, response_decoder
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
-from simpul_server.decisions.replicated.commands import AnnounceLongestLease, Blessed, ChangeSetting, RaiseGeneration
+from simpul_server.decisions.replicated.commands import (
+    AcceptedPrimary,
+    AnnounceLongestLease,
+    ChangeSetting,
+    RaiseGeneration,
+)
 from simpul_server.error_registry import NotCommitted, RaftMessageInvalid, StoreReadOnly, StoreUnavailable
 from simpul_server.keys import PARTITIONS, Keys
 from simpul_server.limits import LEASE_MS_MIN
@@ -52,7 +57,7 @@ class Redis:
             node_statuses=member.statuses,
             known_holds=None,
         )
-        self.restore, self.quarantine_left_s = self.restoration.settle, self.restoration.left_s
+        self.restore, self.quarantine_left_s = self.restoration.reconcile, self.restoration.left_s
         self.trouble: Exception | None = None
         self.is_reached = True
         self.takes_s = 0.0
@@ -85,7 +90,7 @@ class Redis:
     def partial_failure(self):
         return "", ()
 
-    async def fence(self, objectors: Callable[[str, Collection[str]], tuple[str, ...]]) -> None:
+    async def fence(self, opposing_nodes: Callable[[str, Collection[str]], tuple[str, ...]]) -> None:
         self.on_check()
         began_s = asyncio.get_running_loop().time()
         self.checked_at.append(began_s)
@@ -94,7 +99,7 @@ class Redis:
         if is_whole:
             self.whole_checks.append(began_s)
         self.held_back_ms = self.restoration.old_leases_ms()
-        self.objections = objectors("new", ["new"])
+        self.objections = opposing_nodes("new", ["new"])
         if self.trouble is not None:
             raise self.trouble
 
@@ -115,7 +120,7 @@ class Leader:
             "generation_control": self.redis,
             "membership": self,
             "suspensions": Suspensions(machine, decisions, member.statuses, members=lambda: cluster.all, shipped=""),
-            "in_sync": SimpleNamespace(settle=lambda: asyncio.sleep(0)),
+            "in_sync": SimpleNamespace(reconcile=lambda: asyncio.sleep(0)),
         }
         self.reconciler = Reconciler(
             member.runner,
@@ -130,10 +135,10 @@ class Leader:
     async def tidy(self) -> None:
         self.tidied += 1
 
-    async def report(self, node: str = A, **about: Any) -> Answer:
+    async def report(self, node: str = A, **about: Any) -> ReportResponse:
         """Send a report and return the response. `about` overrides fields of a report that matches the cluster
         state."""
-        usual = {"old_leases_ms": 0, "is_troubled": False, "shipped": "", "loaded": {}, "redis": {}}
+        usual = {"old_leases_ms": 0, "has_mismatch": False, "shipped": "", "loaded": {}, "redis": {}}
         usual |= {"generation": self.member.machine.state.generation}
         response = await self.reconciler.receive(node, encoder.encode(Report(node, **{**usual, **about})))
         return response_decoder.decode(response)
@@ -149,7 +154,7 @@ class Cluster(Members):
         for one in self.parts.values():
             one.reconciler.start()
         self.lead = self.parts[(await self.leader()).id]
-        command = RaiseGeneration(0, 1, (Blessed("run", "data"),), "first start")
+        command = RaiseGeneration(0, 1, (AcceptedPrimary("run", "data"),), "first start")
         await self.lead.member.decisions.propose(command)
         await until(lambda: self.lead.member.machine.state.script_set)
         await self.lead.report(self.lead.member.id)
@@ -214,12 +219,12 @@ class TestReports:
         """That check does not wait for the regular interval."""
         redis, loop = lead.redis, asyncio.get_running_loop()
         redis.takes_s = 0.1
-        await lead.report(is_troubled=True)
+        await lead.report(has_mismatch=True)
         checks = len(redis.checked_at)
-        first = asyncio.create_task(lead.report(is_troubled=True))
+        first = asyncio.create_task(lead.report(has_mismatch=True))
         await until(lambda: len(redis.checked_at) == checks + 1)
         asked_s = loop.time()
-        await lead.report(is_troubled=True)
+        await lead.report(has_mismatch=True)
         assert redis.whole_checks[-1] >= asked_s
         assert loop.time() - asked_s < 0.5
         await first
@@ -238,7 +243,7 @@ class TestReports:
         await lead.report()
         lead.redis.takes_s = reconciler.PASS_WAIT_S + 1
         with pytest.raises(NotCommitted, match="Redis does not respond to the leader"):
-            await lead.report(is_troubled=True)
+            await lead.report(has_mismatch=True)
 
 
 class TestTrouble:
@@ -257,20 +262,20 @@ class TestTrouble:
     ) -> None:
         lead.redis.trouble = trouble
         for _ in range(2):
-            response = await lead.report(is_troubled=True)
-            assert (response.trouble, response.foreign, response.refusal.code if response.refusal else "") == expected
+            response = await lead.report(has_mismatch=True)
+            assert (response.mismatch, response.foreign, response.refusal.code if response.refusal else "") == expected
         lead.redis.trouble = None
         await asyncio.sleep(1.1)
-        response = await lead.report(is_troubled=True)
-        assert (response.trouble, response.foreign, response.refusal) == ("", "", None)
+        response = await lead.report(has_mismatch=True)
+        assert (response.mismatch, response.foreign, response.refusal) == ("", "", None)
 
     async def test_refused_fence_is_retried_with_backoff_and_blocks_no_report(self, lead: Leader) -> None:
         lead.redis.trouble = Refused(READ_ONLY)
-        await lead.report(is_troubled=True)
+        await lead.report(has_mismatch=True)
         lead.redis.checked_at.clear()
         await asyncio.sleep(9)
         asked_s = asyncio.get_running_loop().time()
-        assert (await lead.report(is_troubled=True)).refusal is not None
+        assert (await lead.report(has_mismatch=True)).refusal is not None
         assert asyncio.get_running_loop().time() - asked_s < 0.2
         assert lead.redis.pauses_s[-3:] == [1.0, 1.0, 1.0]
         assert lead.redis.pauses_s[:3] == [0.06, 0.07, 0.09]
@@ -289,7 +294,7 @@ class TestTrouble:
 
     async def test_a_refusal_is_known_until_redis_says_something_else(self, lead: Leader) -> None:
         lead.redis.trouble = Refused(READ_ONLY)
-        await lead.report(is_troubled=True)
+        await lead.report(has_mismatch=True)
         lead.redis.trouble = AWAY
         await asyncio.sleep(2)
         assert lead.reconciler.mismatch.refusal is READ_ONLY
@@ -321,7 +326,7 @@ class TestTerms:
         """Also if another one led for a moment only, and let nodes grant locks that this one does not know of."""
         lead = cluster.lead
         lead.redis.trouble = Refused(READ_ONLY)
-        await lead.report(is_troubled=True)
+        await lead.report(has_mismatch=True)
         lead.redis.records.on_quarantine_reported(lead.redis.records.partitions[0], inf)
         assert lead.reconciler.quarantine_left_s() > 0
         terms = lead.redis.terms
@@ -350,7 +355,7 @@ class TestTerms:
 
     async def test_report_waiting_for_a_check_is_refused_when_the_leader_is_deposed(self, lead: Leader) -> None:
         lead.redis.takes_s = 0.3
-        waiting = asyncio.create_task(lead.report(is_troubled=True))
+        waiting = asyncio.create_task(lead.report(has_mismatch=True))
         await asyncio.sleep(0.1)
         assert await lead.member.runner.hand_over(1)
         began_s = asyncio.get_running_loop().time()
@@ -380,7 +385,9 @@ async def test_quarantine_lasts_as_long_as_the_leases_that_nodes_report(lead: Le
 
 
 async def test_quarantine_for_the_leases_of_an_adopted_cluster_counts_down(lead: Leader) -> None:
-    await lead.member.decisions.propose(RaiseGeneration(1, 2, (Blessed("run", "data"),), "adopted", hold_ms=20_000))
+    await lead.member.decisions.propose(
+        RaiseGeneration(1, 2, (AcceptedPrimary("run", "data"),), "adopted", hold_ms=20_000)
+    )
     for node in (A, B, C):
         await lead.report(node)
     await asyncio.sleep(10)

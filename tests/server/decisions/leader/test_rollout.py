@@ -51,7 +51,7 @@ class Leader:
 async def leader() -> Leader:
     """Both sets are known, both nodes have them, and the new one is active."""
     made = Leader()
-    await made.rollout.settle()
+    await made.rollout.reconcile()
     made.log.decide(StageScripts(NEW.version, pack(NEW)))
     for node in (A, B):
         made.receive_report(node, OLD)
@@ -62,17 +62,17 @@ async def leader() -> Leader:
 
 async def test_leader_logs_once_that_an_upgrade_still_needs_activation(caplog: pytest.LogCaptureFixture) -> None:
     leader = Leader()
-    await leader.rollout.settle()
+    await leader.rollout.reconcile()
     rollout = leader.upgraded(NEW, is_automatic=False)
     for node, reminders in ((A, 0), (B, 1), (B, 1)):
         leader.receive_report(node, NEW)
-        await rollout.settle()
+        await rollout.reconcile()
         assert caplog.text.count("simpul scripts activate") == reminders
 
 
 async def test_a_new_cluster_begins_with_the_set_of_its_leader() -> None:
     leader = Leader()
-    await leader.rollout.settle()
+    await leader.rollout.reconcile()
     assert leader.active == OLD.version
 
 
@@ -89,15 +89,15 @@ async def test_the_set_that_all_nodes_ship_and_have_loaded_becomes_active_by_its
     is_automatic: bool, ships: tuple[Any, Any], why_not: str, is_activated: bool
 ) -> None:
     leader = Leader()
-    await leader.rollout.settle()
+    await leader.rollout.reconcile()
     upgraded = leader.upgraded(NEW, is_automatic=is_automatic)
-    await upgraded.settle()
+    await upgraded.reconcile()
     assert leader.active == OLD.version, "nobody has reported yet"
     for node, shipped in zip((A, B), ships, strict=True):
         leader.receive_report(node, shipped, new=why_not)
     index = leader.log.index
     for _ in range(2):
-        await upgraded.settle()
+        await upgraded.reconcile()
     assert (leader.active == NEW.version) is is_activated
     assert leader.log.index <= index + 2, "staged and activated once"
 
@@ -128,7 +128,7 @@ async def test_retried_rollback_is_applied_once(leader: Leader) -> None:
 
 async def test_refused_rollback_stays_refused_on_retry() -> None:
     leader = Leader()
-    await leader.rollout.settle()
+    await leader.rollout.reconcile()
     leader.log.decide(StageScripts(NEW.version, pack(NEW)))
     with pytest.raises(ScriptSetMoved):
         leader.log.decide(ActivateScripts(OLD.version, NEW.version), "back")
@@ -143,15 +143,15 @@ async def test_first_script_set_cannot_be_rolled_back() -> None:
     for _ in range(2):
         with pytest.raises(ScriptSetFirst):
             await leader.rollout.go_back()
-        await leader.rollout.settle()
+        await leader.rollout.reconcile()
 
 
 async def test_set_too_large_for_automatic_activation_is_logged_once_and_stops_no_pass(caplog):
     leader, too_large = Leader(), grown_set(400_000)
-    await leader.rollout.settle()
+    await leader.rollout.reconcile()
     rollout = leader.upgraded(too_large, is_automatic=True)
     for node in (A, B, B):
         leader.receive_report(node, too_large)
-        await rollout.settle()
+        await rollout.reconcile()
     assert leader.active == OLD.version
     assert caplog.text.count("bytes when it is packed") == 1

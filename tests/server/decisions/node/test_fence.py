@@ -12,12 +12,12 @@ from simpul_server.decisions.node.admission import ACCEPTANCE_TIMEOUT_S
 from simpul_server.decisions.node.delegation import Delegation
 from simpul_server.decisions.node.fence import Fence
 from simpul_server.decisions.node.fence_scripts import CHECK_WRITABLE
-from simpul_server.decisions.node.reports import Answer
+from simpul_server.decisions.node.reports import ReportResponse
 from simpul_server.decisions.node.rollback import RAISE_TOKEN_COUNTER, RollbackWatch
 from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.decisions.replicated.commands import (
+    AcceptedPrimary,
     ActivateScripts,
-    Blessed,
     Command,
     RaiseGeneration,
     StageScripts,
@@ -36,7 +36,7 @@ from tests.harness.in_process.small_script_set import small_set
 from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, until
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
 
-ACCEPTED = Blessed("run of redis1", "data of redis1")
+ACCEPTED = AcceptedPrimary("run of redis1", "data of redis1")
 READ_ONLY = StoreReadOnly(reason="it follows another server")
 NEXT = small_set(2)
 
@@ -52,7 +52,7 @@ class Node:
     def __init__(self, redis: FencedRedis) -> None:
         self.redis, self.log = redis, Log().found()
         self.fence = Fence(self.log.machine)
-        self.answer: Answer | None = Answer(0, 0, "", "")
+        self.answer: ReportResponse | None = ReportResponse(0, 0, "", "")
         """The leader's response."""
         self.decides: list[Command] = []
         """Commands that the leader commits before it responds."""
@@ -74,7 +74,7 @@ class Node:
     def activate(self, script_set: ScriptSet, generation: int, fence: bytes) -> None:
         self.active.append((script_set.version, generation, fence))
 
-    async def report_trouble(self) -> Answer | None:
+    async def report_mismatch(self) -> ReportResponse | None:
         self.asked += 1
         await asyncio.sleep(self.takes_s)
         while self.decides:
@@ -95,7 +95,7 @@ class Node:
         return "ok"
 
 
-def raised(number: int, *primaries: Blessed) -> RaiseGeneration:
+def raised(number: int, *primaries: AcceptedPrimary) -> RaiseGeneration:
     return RaiseGeneration(number - 1, number, primaries, "why")
 
 
@@ -132,16 +132,16 @@ class TestAdmission:
         ("answer", "why"),
         [
             (None, "there is no leader to accept it"),
-            (Answer(0, 0, "theirs", "foreign"), "theirs"),
-            (Answer(0, 0, "", "", refused(READ_ONLY)), READ_ONLY.detail),
-            (Answer(0, 0, "", "a reason"), "a reason"),
-            (Answer(0, 0, "", ""), "the leader reaches a different Redis"),
+            (ReportResponse(0, 0, "theirs", "foreign"), "theirs"),
+            (ReportResponse(0, 0, "", "", refused(READ_ONLY)), READ_ONLY.detail),
+            (ReportResponse(0, 0, "", "a reason"), "a reason"),
+            (ReportResponse(0, 0, "", ""), "the leader reaches a different Redis"),
         ],
     )
     async def test_a_process_that_the_cluster_does_not_accept_is_refused_with_the_reason(
-        self, fenced_node: Node, answer: Answer | None, why: str
+        self, fenced_node: Node, answer: ReportResponse | None, why: str
     ) -> None:
-        fenced_node.log.decide(raised(1, Blessed("other", "data")))
+        fenced_node.log.decide(raised(1, AcceptedPrimary("other", "data")))
         fenced_node.connect()
         fenced_node.answer = answer
         began_s = asyncio.get_running_loop().time()
@@ -150,7 +150,7 @@ class TestAdmission:
 
     async def test_slow_first_start_is_not_blamed_on_a_different_redis(self, fenced_node: Node) -> None:
         fenced_node.connect()
-        fenced_node.answer = Answer(0, 0, "", "")
+        fenced_node.answer = ReportResponse(0, 0, "", "")
         assert "the leader has not accepted a Redis yet" in await fenced_node.admit()
 
     async def test_redis_that_is_accepted_during_a_slow_report_is_admitted(
@@ -161,14 +161,14 @@ class TestAdmission:
             await asyncio.sleep(2 * ACCEPTANCE_TIMEOUT_S)
 
         fenced_node.connect()
-        monkeypatch.setattr(fenced_node.fence._reporting, "report_trouble", report_slowly)
+        monkeypatch.setattr(fenced_node.fence._reporting, "report_mismatch", report_slowly)
         assert await fenced_node.admit() == "ok"
 
     async def test_requests_during_admission_get_the_reason_why_redis_refuses_the_fence(
         self, fenced_node: Node
     ) -> None:
         fenced_node.connect()
-        fenced_node.answer = Answer(0, 0, "", "", refused(READ_ONLY))
+        fenced_node.answer = ReportResponse(0, 0, "", "", refused(READ_ONLY))
         await fenced_node.admit()
         assert [type(one) for one in fenced_node.link.explained] == [StoreReadOnly]
 
@@ -231,7 +231,7 @@ class TestFollowing:
         fenced_node.connect()
         fenced_node.log.decide(raised(2, ACCEPTED))
         assert fenced_node.link.ended == []
-        fenced_node.log.decide(raised(3, Blessed("other", "data")))
+        fenced_node.log.decide(raised(3, AcceptedPrimary("other", "data")))
         assert fenced_node.link.ended == ["the cluster now uses a different Redis"]
 
     async def test_staged_set_is_loaded_at_once_and_reported_to_the_leader(self, fenced_node: Node) -> None:
@@ -288,7 +288,7 @@ class TestRefusedCalls:
 
     async def test_leader_is_asked_at_intervals_while_redis_refuses_the_fence(self, fenced_node: Node) -> None:
         fence = await self.begun(fenced_node)
-        fenced_node.answer = Answer(0, 0, "", "", refused(READ_ONLY))
+        fenced_node.answer = ReportResponse(0, 0, "", "", refused(READ_ONLY))
         for _ in range(3):
             assert not await fence.resolve_mismatch(None, 0)
         assert (fenced_node.asked, type(fence.refusal_of(0))) == (1, StoreReadOnly)
@@ -296,7 +296,7 @@ class TestRefusedCalls:
         fenced_node.decides = [raised(2, ACCEPTED)]
         assert await fence.resolve_mismatch(None, 0), "there is a new fence to try"
         assert fenced_node.asked == 2
-        fenced_node.answer = Answer(0, 0, "", "")
+        fenced_node.answer = ReportResponse(0, 0, "", "")
         await asyncio.sleep(fences.REFUSAL_CACHE_S + 0.01)
         assert await fence.resolve_mismatch(None, 0)
         assert fence.refusal_of(0) is None

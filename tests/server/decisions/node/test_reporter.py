@@ -12,12 +12,12 @@ import pytest
 from simpul_server.decisions.node.delegation import GRANT_GRACE_S, Delegation
 from simpul_server.decisions.node.fence import Fence
 from simpul_server.decisions.node.reporter import LEADERLESS_S, Reporter
-from simpul_server.decisions.node.reports import Answer, Report, encoder, report_decoder
+from simpul_server.decisions.node.reports import Report, ReportResponse, encoder, report_decoder
 from simpul_server.decisions.recovery.announcement import LeaseAnnouncement
 from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
 from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.decisions.replicated.commands import (
-    Blessed,
+    AcceptedPrimary,
     ChangeSetting,
     Command,
     EnforceKeys,
@@ -36,7 +36,7 @@ from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, until
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
 
 ME = "http://n1"
-ACCEPTED = Blessed("run of redis1", "data of redis1")
+ACCEPTED = AcceptedPrimary("run of redis1", "data of redis1")
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ class Node:
         self.log, self.redis = Log().found(), redis
         self.soft_state = SimpleNamespace(leader="http://n2", term=1)
         self.applied = 0
-        self.answer = Answer(10_000, 0, "", "")
+        self.answer = ReportResponse(10_000, 0, "", "")
         self.is_away = False
         self.reports: list[tuple[float, Report]] = []
         self.caught_up = 0
@@ -136,7 +136,7 @@ async def test_a_node_reports_each_second_and_more_often_if_less_is_delegated(re
 async def test_response_extends_the_delegation_up_to_the_configured_length(reporting_node: Node) -> None:
     await asyncio.sleep(0.02)
     assert reporting_node.delegation.left_s() == pytest.approx(10, abs=0.1)
-    reporting_node.answer = Answer(600_000, 0, "", "", tokens=(7,) * PARTITIONS)
+    reporting_node.answer = ReportResponse(600_000, 0, "", "", tokens=(7,) * PARTITIONS)
     await asyncio.sleep(1.1)
     assert reporting_node.delegation.left_s() == pytest.approx(10, abs=1.1)
     assert reporting_node.fence.tokens.all() == (7,) * PARTITIONS
@@ -191,28 +191,28 @@ class TestTrouble:
     async def test_trouble_returns_the_response_to_a_report_sent_after_the_call(self, reporting_node: Node) -> None:
         await reporting_node.report()
         asked_s = steady_s()
-        answers = await asyncio.gather(*(reporting_node.reporter.report_trouble() for _ in range(3)))
+        answers = await asyncio.gather(*(reporting_node.reporter.report_mismatch() for _ in range(3)))
         assert answers == [reporting_node.answer] * 3
         assert steady_s() - asked_s < 0.1, "at once"
-        assert [(at >= asked_s, one.is_troubled) for at, one in reporting_node.reports[-2:]] == [
+        assert [(at >= asked_s, one.has_mismatch) for at, one in reporting_node.reports[-2:]] == [
             (False, False),
             (True, True),
         ]
         await asyncio.sleep(1.1)
-        assert not reporting_node.reports[-1][1].is_troubled
+        assert not reporting_node.reports[-1][1].has_mismatch
 
     async def test_node_catches_up_with_the_leaders_log_before_trouble_returns(self, reporting_node: Node) -> None:
         await asyncio.sleep(0.5)
         for applied, catches_up in ((5, 1), (4, 0)):
             reporting_node.applied, reporting_node.caught_up = 4, 0
-            reporting_node.answer = Answer(0, applied, "", "")
-            await reporting_node.reporter.report_trouble()
+            reporting_node.answer = ReportResponse(0, applied, "", "")
+            await reporting_node.reporter.report_mismatch()
             assert reporting_node.caught_up == catches_up
 
     async def test_trouble_returns_none_without_a_leader(self, reporting_node: Node) -> None:
         reporting_node.is_away, reporting_node.soft_state.leader = True, None
         asked_s = steady_s()
-        assert await reporting_node.reporter.report_trouble() is None
+        assert await reporting_node.reporter.report_mismatch() is None
         assert steady_s() - asked_s == pytest.approx(LEADERLESS_S, abs=0.1)
 
 

@@ -130,7 +130,9 @@ def test_a_node_that_registers_again_announces_before_its_first_grant(tmp_path: 
     node = Node(tmp_path)
     announcement, decisions = node.announcement(), cast("Decisions", node.decisions)
     asyncio.run(
-        EarlierLeases(node.machine, decisions, announcement, Leases(), path=node.path, is_disk_new=False).settle()
+        EarlierLeases(
+            node.machine, decisions, announcement, Leases(), path=node.path, is_disk_new=False
+        ).take_into_account()
     )
     asyncio.run(node.decisions.propose(RegisterNode(ME, "n1", "disk")))
     assert announcement.lease_ms == 0
@@ -199,7 +201,7 @@ def test_nothing_is_settled_while_no_leader_decides(registered_node: Node) -> No
         lives, _ = registered_node.start()
         with pytest.raises(NotCommitted, match="which leases this node may grant"):
             await lives.settle()
-        assert not lives.is_settled
+        assert not lives.is_ready
         registered_node.decisions.is_late = False
         await lives.settle()
         registered_node.decisions.is_late = True

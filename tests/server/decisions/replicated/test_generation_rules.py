@@ -1,9 +1,9 @@
 """Generations, adopted data and announced leases, as the log folds them."""
 
 from simpul_server.decisions.replicated.commands import (
+    AcceptedPrimary,
     AdoptData,
     AnnounceLongestLease,
-    Blessed,
     ChangeSetting,
     Place,
     RaiseGeneration,
@@ -15,7 +15,7 @@ from simpul_server.keys import GENERATION_MAX
 from simpul_server.limits import LEASE_MS_MAX
 
 ME = "http://one"
-PRIMARY = Blessed("run", "replication")
+PRIMARY = AcceptedPrimary("run", "replication")
 
 
 def raise_to(state: State, number: int, expected: int | None = None) -> str:

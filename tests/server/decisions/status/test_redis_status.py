@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.decisions.replicated.commands import Blessed, RaiseGeneration
+from simpul_server.decisions.replicated.commands import AcceptedPrimary, RaiseGeneration
 from simpul_server.decisions.status import inspection
 from simpul_server.error_registry import StoreLoading
 from tests.harness.in_process.fenced_redis import FencedRedis, Log
@@ -21,7 +21,7 @@ def redis(servers: dict[str, RedisServer]) -> Iterator[FencedRedis]:
 
 async def test_each_primary_is_shown_unless_it_is_away_or_answers_with_an_error(redis: FencedRedis) -> None:
     log, primaries = Log().found(), redis
-    log.decide(RaiseGeneration(0, 1, (Blessed("run of redis1", "data of redis1"),), "why"))
+    log.decide(RaiseGeneration(0, 1, (AcceptedPrimary("run of redis1", "data of redis1"),), "why"))
     found: Any = primaries
 
     async def shown() -> dict[str, inspection.RedisView | None]:

@@ -130,11 +130,11 @@ def test_evictable_writes_in_flight_count_although_a_poll_does_not_show_them() -
 def test_writes_of_steps_may_add_one_point_above_maxmemory_and_then_what_is_freed() -> None:
     limit = MemoryLimit(85, lambda: None)
     limit.update(info(1_100))
-    assert [limit.overdraft.draw(3), limit.overdraft.draw(3)] == [True, False]
+    assert [limit.credit.draw(3), limit.credit.draw(3)] == [True, False]
     limit.update(info(1_105))
     limit.update(info(1_300))
-    assert limit.overdraft.draw(3), "what others have added does not count"
+    assert limit.credit.draw(3), "what others have added does not count"
     limit.update(info(1_312))
-    assert not limit.overdraft.draw(3)
+    assert not limit.credit.draw(3)
     limit.update(info(1_300))
-    assert limit.overdraft.draw(3)
+    assert limit.credit.draw(3)

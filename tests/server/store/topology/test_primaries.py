@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from simpul_server.decisions.node.fence import Fence
-from simpul_server.decisions.replicated.commands import Blessed
+from simpul_server.decisions.replicated.commands import AcceptedPrimary
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.state import Generation, State, StoredSet
 from simpul_server.error_registry import OutcomeUnknown, ScriptAbsent, StoreRefused, StoreUnavailable, StoreUnsettled
@@ -416,7 +416,7 @@ async def test_a_failover_announced_during_an_attempt_ends_the_back_off(monkeypa
 
 
 class Leader:
-    async def report_trouble(self) -> None:
+    async def report_mismatch(self) -> None:
         return None
 
 
@@ -428,7 +428,7 @@ async def test_an_accepted_redis_that_refuses_the_scripts_is_not_called_another(
         return error("ERR Error compiling script") if command[:2] == [b"SCRIPT", b"LOAD"] else None
 
     async with served(1) as (node,):
-        accepted = Generation(1, "new", 0, (Blessed(node.address, "r"),))
+        accepted = Generation(1, "new", 0, (AcceptedPrimary(node.address, "r"),))
         stored = StoredSet(pack(shipped()), shipped().layout, shipped().reads, 0)
         machine.state = State(generations=[accepted], script_sets={"one": stored}, activations=["one"])
         node.answer = refuse
@@ -446,7 +446,7 @@ async def test_promoted_replica_carries_traffic_once_it_has_the_scripts_in_use()
     unused = {script.source.encode() for name, script in shipped().scripts.items() if name != "cache.get"}
 
     async with served(1) as (node,):
-        accepted = Generation(1, "new", 0, (Blessed(node.address, "r"),))
+        accepted = Generation(1, "new", 0, (AcceptedPrimary(node.address, "r"),))
         stored = StoredSet(pack(shipped()), shipped().layout, shipped().reads, 0)
         machine.state = State(generations=[accepted], script_sets={"one": stored}, activations=["one"])
         node.answer = scripted(lambda _: None, OK)

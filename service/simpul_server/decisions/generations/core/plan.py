@@ -11,7 +11,7 @@ from simpul_server.decisions.generations.core.cause import FIRST_START, Cause, c
 from simpul_server.decisions.generations.core.partition import PartitionRecord
 from simpul_server.decisions.generations.core.records import Records
 from simpul_server.decisions.generations.core.verdict import Verdict
-from simpul_server.decisions.replicated.accepted import as_blessed
+from simpul_server.decisions.replicated.accepted import as_accepted
 from simpul_server.decisions.replicated.commands import InSync, RaiseGeneration
 from simpul_server.decisions.replicated.rules.generations import SKIPPED_TO_MAX
 from simpul_server.decisions.replicated.state import LEASE_COVER_MS_DEFAULT, Generation, State
@@ -103,7 +103,7 @@ def with_unreached_partitions(new: NewGeneration) -> NewGeneration:
 def proposal(
     state: State, new: NewGeneration, inspected: Iterable[Incarnation], *, has_inspected_all: bool
 ) -> RaiseGeneration:
-    primaries = set(map(as_blessed, inspected))
+    primaries = set(map(as_accepted, inspected))
     if not has_inspected_all:
         # As far as is known, the other primaries keep their data. If another incarnation responds later, that will
         # be noticed.

@@ -18,7 +18,7 @@ class Restored(NamedTuple):
     """The nodes that responded."""
     forgotten_end_at: float = 0.0
     """When the leases have ended that these nodes no longer track individually."""
-    doubt_until: float = inf
+    last_missed_change_at: float = inf
     """The last moment at which a hold may have had a change that was not restored."""
 
 
@@ -49,10 +49,10 @@ def shorten_to_ms(record: PartitionRecord, now_s: float, *, old_leases_ms: int, 
     return wanted_ms if known_s > 0 and is_worthwhile else None
 
 
-def doubt_ended_s_ago(records: Records, restored: Restored, now_s: float) -> float | None:
+def holds_complete_for_s(records: Records, restored: Restored, now_s: float) -> float | None:
     """For how long no hold has had a change that Redis lacks; None if that is not known of all partitions."""
-    if restored.doubt_until >= now_s:
+    if restored.last_missed_change_at >= now_s:
         return None
     is_any_unknown = bool(records.where(lambda record: record.quarantine_ends_at is None))
     is_any_unrestored = any(not records[partition].is_restored for partition in quarantined(records, now_s))
-    return None if is_any_unknown or is_any_unrestored else now_s - restored.doubt_until
+    return None if is_any_unknown or is_any_unrestored else now_s - restored.last_missed_change_at

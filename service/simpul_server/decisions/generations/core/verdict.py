@@ -67,7 +67,7 @@ class Verdict(NamedTuple):
     """The findings that prove a loss."""
     is_unfenced: bool = False
     """Whether a partition is known not to have got the fence of the current generation."""
-    is_in_doubt: bool = False
+    is_fence_ambiguous: bool = False
     """Whether a partition has an older fence, and may or may not have had the current one."""
     clock_jump_ms: int | None = None
     """How far its clock has jumped forwards, if it has."""
@@ -85,7 +85,7 @@ class Verdict(NamedTuple):
     def may_lack_holds(self) -> bool:
         """Whether it may have lost holds together with its data. This includes an added primary, because nothing
         proves that it has not restarted since it got its slots."""
-        return self.is_loss_certain or self.is_in_doubt or (self.origin.is_new and not self.origin.was_complete)
+        return self.is_loss_certain or self.is_fence_ambiguous or (self.origin.is_new and not self.origin.was_complete)
 
     @property
     def needs_restoration(self) -> bool:
@@ -101,7 +101,7 @@ class Verdict(NamedTuple):
         origin = self.origin
         was_in_sync = origin.was_complete or origin.lacks_only_renewals
         has_kept_data = not origin.is_new or was_in_sync or origin.was_added or origin.was_restarted_cleanly
-        return has_kept_data and not self.is_loss_certain and not self.is_in_doubt
+        return has_kept_data and not self.is_loss_certain and not self.is_fence_ambiguous
 
 
 def origin_of(primary: Incarnation, state: State, *, may_be_added: bool, was_restarted_cleanly: bool) -> Origin:
@@ -174,12 +174,12 @@ def _is_expected(finding: Finding, record: PartitionRecord, decided_generation: 
 
 def judge(observed: Observation) -> Verdict:
     losses = list(observed.fences.regressed)
-    is_unfenced = is_in_doubt = False
+    is_unfenced = is_fence_ambiguous = False
     for partition, finding in observed.fences.unexplained.items():
         if partition in observed.unchanged:
             is_unfenced = True
         elif finding.kind is Found.OLDER and observed.may_be_unreached:
-            is_in_doubt = True
+            is_fence_ambiguous = True
         else:
             losses.append(finding)
     if observed.has_token_rollback:
@@ -191,6 +191,6 @@ def judge(observed: Observation) -> Verdict:
         highest_generation=observed.fences.highest_generation,
         losses=tuple(losses),
         is_unfenced=is_unfenced,
-        is_in_doubt=is_in_doubt,
+        is_fence_ambiguous=is_fence_ambiguous,
         clock_jump_ms=observed.clock_jump_ms,
     )

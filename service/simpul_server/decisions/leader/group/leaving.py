@@ -19,6 +19,6 @@ async def hand_over_or_leave(runner: Runner, state: State, decisions: Decisions,
     live = [node for node in node_statuses.live(state) if node in voters]
     if managers := [node for node in live if latest[node].report.group]:
         await runner.hand_over(HAND_OVER_S, max(managers, key=lambda node: latest[node].at))
-    elif node_statuses.is_settled(state) and 2 * len(live) > len(voters):
+    elif node_statuses.has_waited_for_reports(state) and 2 * len(live) > len(voters):
         await decisions.propose(ReleaseGroup(state.generation, state.in_sync_index))
         log.warning("Redis group: the nodes no longer manage it, because no live voter's REDIS_URL names a group")

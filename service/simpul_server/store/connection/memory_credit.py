@@ -6,20 +6,20 @@ jobs that finish make room for the next ones, while a step that writes without e
 
 from simpul_server.store.connection.memory_meter import MemoryMeter
 
-OVERDRAFT_POINTS = 1
+CREDIT_POINTS = 1
 """By how many percentage points the writes of steps through one node may raise the memory use above `maxmemory`."""
 _STORED_PER_SENT = 4
 """The estimated bytes that Redis stores for each byte of a call, including records, reserves and the outcome."""
 
 
-class Overdraft:
+class MemoryCredit:
     def __init__(self, meter: MemoryMeter) -> None:
         self._meter = meter
         self._drawn = self._drawn_since_poll = 0
         """The credit in use, in bytes: as measured at the last poll, and as estimated for the writes since then."""
 
     def has_credit(self) -> bool:
-        if self._drawn + self._drawn_since_poll <= self._meter.bytes_of(OVERDRAFT_POINTS):
+        if self._drawn + self._drawn_since_poll <= self._meter.bytes_of(CREDIT_POINTS):
             return True
         if self._drawn_since_poll:
             self._meter.poll()
