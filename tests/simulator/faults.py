@@ -15,7 +15,7 @@ from contextvars import ContextVar
 from random import Random
 from typing import Any, NamedTuple
 
-from simpul_server.decisions.leader.in_sync import LAG_S
+from simpul_server.decisions.leader.replica_watch import LAG_S
 from simpul_server.limits import CLOCK_DRIFT_MAX
 from tests.chaos.history import Step
 from tests.simulator.cluster import Cluster

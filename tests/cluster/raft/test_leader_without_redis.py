@@ -2,7 +2,7 @@
 
 import pytest
 
-from simpul_server.decisions.leader.reconciler import WITHOUT_REDIS_S
+from simpul_server.decisions.leader.misplaced_leader import WITHOUT_REDIS_S
 from tests.cluster.raft.membership import change, lock
 from tests.simulator.timed import TimedCluster, on_virtual_time
 

@@ -1,11 +1,16 @@
 """One pass of the leader over Redis. The reconciler calls `fence`, and then `restore`:
 
-1. Inspect each connected primary, and judge it.
-2. If a primary needs a new generation and accepts writes, record the findings in Redis, and propose the generation.
-3. Install the fence in each outdated partition. One that may lack holds gets the closed fence.
-4. Restore the holds of the closed partitions, open them, and shorten quarantines.
+1. Inspect each connected primary, and judge whether it is new or has lost data.
+2. If so, and it accepts writes, propose a new generation. The findings are first stored in Redis, so that a leader
+   which takes over at this point does not count the same loss twice.
+3. Install the new fence in each partition. One that may lack holds gets a *closed* fence, which refuses every call.
+4. Restore the holds of the closed partitions, and open them.
 
-A primary that fails at any step is left out of the later steps, and the next pass checks it again.
+After a failover to a complete replica, steps 1 to 3 are all there is to do. After a loss, step 4 may leave a
+*quarantine*: no new lock is granted while the leases of a silent node may still run.
+
+Only a Redis Cluster has several primaries. One that fails at any step is left out of the later steps
+(`PrimaryChecks.isolate`), and the next pass checks it again.
 """
 
 from collections.abc import Callable
@@ -74,6 +79,117 @@ class GenerationControl:
         self._writer = writer
         self._restoration = restoration
 
+    # The pass
+
+    async def fence(self, opposing_nodes: FindOpposingNodes) -> None:
+        """Steps 1 to 3. Raises Foreign, Disputed, Refused, or the errors of the store and of decisions."""
+        self._checks.begin_pass()
+        # The connections are read only once. Changes during this pass are left to the next one.
+        connected = self._checks.connected()
+        if not self._is_check_due(connected):
+            self._inspector.clocks.poll()
+            return  # as in most passes: no connection has changed, and no node has reported a mismatch
+        inspection = await self._inspect(connected, opposing_nodes)
+        state = self._machine.state
+        if awaits_first_generation(state) and not inspection.has_all_primaries:
+            return
+        new = plan.next_generation(state, self._records, inspection.verdicts.values())
+        if new is not None and await self._prepare_generation(new, inspection.affected):
+            if await self._begin_generation(new, inspection):
+                await self._install_fences(inspection)
+        elif not awaits_first_generation(state):
+            await self._install_fences(inspection)  # those of the current generation
+
+    async def restore(self) -> None:
+        """Step 4. Raises NotCommitted, or the error of a primary if none has worked in this pass."""
+        await self._restoration.reconcile()
+        if not self._checks.has_working_primary():
+            self._checks.raise_first()
+
+    async def _inspect(self, connected: Connected, opposing_nodes: FindOpposingNodes) -> _Inspection:
+        were_all_connected = self._checks.are_all_connected()
+        self._checks.begin_check()
+        await self._inspector.check_new_primaries(connected, opposing_nodes)
+        state = self._machine.state
+        in_sync_index = state.in_sync_index
+        self._records.on_check_began()
+        is_none_replaced = is_no_primary_replaced(state, self._records, self._inspector.serving_run_ids(connected))
+        verdicts: dict[Link, Verdict] = {}
+        for link, incarnation in connected.items():
+            with self._checks.isolate(link):
+                await self._writer.migrate(link, incarnation)
+                observation = await self._inspector.observe(link, incarnation, is_no_primary_replaced=is_none_replaced)
+                verdicts[link] = judge(observation)
+        has_all_primaries = were_all_connected and len(verdicts) == len(connected)
+        return _Inspection(verdicts, self._checks.working(connected), has_all_primaries, in_sync_index)
+
+    async def _prepare_generation(self, new: NewGeneration, affected: Connected) -> bool:
+        """Returns whether the generation may begin now. If not, all primaries that need it count as failed.
+
+        A primary that refuses writes could not get its fence, so a generation for it would be wasted.
+        """
+        for link in affected:
+            with self._checks.isolate(link):
+                await self._writer.try_write(link)
+        writable = self._checks.working(affected)
+        if not writable:
+            return False
+        if self._proposer.is_delayed():
+            await self._stop_service(writable, new)
+            return False
+        return True
+
+    async def _begin_generation(self, new: NewGeneration, inspection: _Inspection) -> bool:
+        """Returns whether the generation has begun."""
+        has_stored_all = await self._store_findings(inspection.primaries, new)
+        if not (has_stored_all and inspection.has_all_primaries):
+            if awaits_first_generation(self._machine.state) or not self._checks.working(inspection.affected):
+                return False
+            new = plan.with_unreached_partitions(new)
+        await self._proposer.propose(
+            new, inspection.primaries, inspection.in_sync_index, has_inspected_all=inspection.has_all_primaries
+        )
+        self._writer.on_generation(new, inspection.primaries)
+        return True
+
+    async def _install_fences(self, inspection: _Inspection) -> None:
+        for link, incarnation in self._checks.working(inspection.primaries).items():
+            with self._checks.isolate(link):
+                await self._writer.install(link, self._restoration.old_leases_ms)
+                if link in self._checks.failed_in_last_pass:
+                    await self._writer.try_write(link)
+                self._checks.on_verified(link, incarnation)
+        if not self._checks.errors:
+            self._records.on_connected_primaries_fenced()
+            if inspection.has_all_primaries:
+                self._records.on_all_primaries_fenced(self._inspector.serving_run_ids(inspection.primaries))
+
+    async def _store_findings(self, inspected: Connected, new: NewGeneration) -> bool:
+        """Returns whether every partition of these primaries has its findings stored."""
+        stored_count = 0
+        for link in self._checks.working(inspected):
+            with self._checks.isolate(link):
+                if await self._writer.store_findings(link, new):
+                    stored_count += 1
+        return stored_count == len(inspected)
+
+    def _is_check_due(self, connected: Connected) -> bool:
+        state = self._machine.state
+        if not connected or not state.script_set:
+            return False
+        if awaits_first_generation(state) and not self._checks.are_all_connected():
+            return False
+        return self._checks.is_check_due(connected) or self._inspector.clocks.has_jump
+
+    async def _stop_service(self, primaries: Connected, delayed: NewGeneration) -> None:
+        """The hourly limit delays the generation. Meanwhile, a partition that lost a lock must not grant it again."""
+        for link in primaries:
+            with self._checks.isolate(link):
+                await self._writer.remove_fences(link, delayed)
+                raise Refused(GenerationDelayed(limit=RAISES_AN_HOUR))  # `isolate` records it, and the loop continues
+
+    # Called by the reconciler between passes
+
     def take_over(self, is_in_term: Callable[[], bool]) -> None:
         """Begin a new term, and forget unfinished work. `is_in_term` returns whether the term is still current."""
         self._records.on_new_term()
@@ -109,108 +225,3 @@ class GenerationControl:
         if not self._checks.has_working_primary():
             return "", ()
         return self._checks.describe_errors(), self._checks.refusals()
-
-    # The pass
-
-    async def fence(self, opposing_nodes: FindOpposingNodes) -> None:
-        """Steps 1 to 3. Raises Foreign, Disputed, Refused, or the errors of the store and of decisions."""
-        self._checks.begin_pass()
-        # The connections are read only once. Changes during this pass are left to the next one.
-        connected = self._checks.connected()
-        if not self._is_check_due(connected):
-            self._inspector.clocks.poll()
-            return
-        inspection = await self._inspect(connected, opposing_nodes)
-        state = self._machine.state
-        if awaits_first_generation(state) and not inspection.has_all_primaries:
-            return
-        new = plan.next_generation(state, self._records, inspection.verdicts.values())
-        if new is not None and await self._prepare_generation(new, inspection.affected):
-            if await self._begin_generation(new, inspection):
-                await self._install_fences(inspection)
-        elif not awaits_first_generation(state):
-            await self._install_fences(inspection)  # those of the current generation
-
-    async def restore(self) -> None:
-        """Step 4. Raises NotCommitted, or the error of a primary if none has worked in this pass."""
-        await self._restoration.reconcile()
-        if not self._checks.has_working_primary():
-            self._checks.raise_first()
-
-    def _is_check_due(self, connected: Connected) -> bool:
-        state = self._machine.state
-        if not connected or not state.script_set:
-            return False
-        if awaits_first_generation(state) and not self._checks.are_all_connected():
-            return False
-        return self._checks.is_check_due(connected) or self._inspector.clocks.has_jump
-
-    async def _inspect(self, connected: Connected, opposing_nodes: FindOpposingNodes) -> _Inspection:
-        were_all_connected = self._checks.are_all_connected()
-        self._checks.begin_check()
-        await self._inspector.check_new_primaries(connected, opposing_nodes)
-        state = self._machine.state
-        in_sync_index = state.in_sync_index
-        self._records.on_check_began()
-        is_none_replaced = is_no_primary_replaced(state, self._records, self._inspector.serving_run_ids(connected))
-        verdicts: dict[Link, Verdict] = {}
-        for link, incarnation in connected.items():
-            with self._checks.isolate(link):
-                await self._writer.migrate(link, incarnation)
-                observation = await self._inspector.observe(link, incarnation, is_no_primary_replaced=is_none_replaced)
-                verdicts[link] = judge(observation)
-        has_all_primaries = were_all_connected and len(verdicts) == len(connected)
-        return _Inspection(verdicts, self._checks.working(connected), has_all_primaries, in_sync_index)
-
-    async def _prepare_generation(self, new: NewGeneration, affected: Connected) -> bool:
-        """Returns whether the generation may begin now. If not, all primaries that need it count as failed."""
-        for link in affected:
-            with self._checks.isolate(link):
-                await self._writer.try_write(link)
-        writable = self._checks.working(affected)
-        if not writable:
-            return False
-        if self._proposer.is_delayed():
-            await self._stop_service(writable, new)
-            return False
-        return True
-
-    async def _stop_service(self, primaries: Connected, delayed: NewGeneration) -> None:
-        for link in primaries:
-            with self._checks.isolate(link):
-                await self._writer.remove_fences(link, delayed)
-                raise Refused(GenerationDelayed(limit=RAISES_AN_HOUR))  # `isolate` records it, and the loop continues
-
-    async def _begin_generation(self, new: NewGeneration, inspection: _Inspection) -> bool:
-        """Returns whether the generation has begun."""
-        has_stored_all = await self._store_findings(inspection.primaries, new)
-        if not (has_stored_all and inspection.has_all_primaries):
-            if awaits_first_generation(self._machine.state) or not self._checks.working(inspection.affected):
-                return False
-            new = plan.with_unreached_partitions(new)
-        await self._proposer.propose(
-            new, inspection.primaries, inspection.in_sync_index, has_inspected_all=inspection.has_all_primaries
-        )
-        self._writer.on_generation(new, inspection.primaries)
-        return True
-
-    async def _store_findings(self, inspected: Connected, new: NewGeneration) -> bool:
-        """Returns whether every partition of these primaries has its findings stored."""
-        stored_count = 0
-        for link in self._checks.working(inspected):
-            with self._checks.isolate(link):
-                if await self._writer.store_findings(link, new):
-                    stored_count += 1
-        return stored_count == len(inspected)
-
-    async def _install_fences(self, inspection: _Inspection) -> None:
-        for link, incarnation in self._checks.working(inspection.primaries).items():
-            with self._checks.isolate(link):
-                await self._writer.install(link, self._restoration.old_leases_ms)
-                if link in self._checks.failed_in_last_pass:
-                    await self._writer.try_write(link)
-                self._checks.on_verified(link, incarnation)
-        if not self._checks.errors:
-            self._records.on_connected_primaries_fenced()
-            if inspection.has_all_primaries:
-                self._records.on_all_primaries_fenced(self._inspector.serving_run_ids(inspection.primaries))

@@ -1,4 +1,6 @@
-"""Carries out the plan: `Proposer` writes a new generation to the log, and `FenceWriter` writes fences to Redis."""
+"""Carries out the plan: `Proposer.propose` writes a new generation to the log, and `FenceWriter.install` writes its
+fence to Redis. From then on, Redis refuses the calls of a node that has not applied that generation.
+"""
 
 import asyncio
 import logging
@@ -49,10 +51,6 @@ class Proposer:
         self._in_sync = in_sync
         self._limit = RaiseLimit(steady_s, wall_s)
 
-    def is_delayed(self) -> bool:
-        """Whether the hourly limit forbids a new generation now."""
-        return self._limit.left_s(self._machine.state.generations) > 0
-
     async def propose(
         self, new: NewGeneration, inspected: Connected, in_sync_index: int, *, has_inspected_all: bool
     ) -> None:
@@ -68,9 +66,13 @@ class Proposer:
         if plan.needs_begin_generation(state, new, sets, all_support_in_sync=all_support_in_sync):
             await self._decisions.propose(BeginGeneration(command, in_sync_index, sets, new.is_intact))
         else:
-            await self._decisions.propose(command)
+            await self._decisions.propose(command)  # the older command, without in-sync sets
         level = logging.INFO if new.is_planned or command.expected == 0 else logging.WARNING
         log.log(level, "generation %d (was %d): %s", command.number, command.expected, command.why)
+
+    def is_delayed(self) -> bool:
+        """Whether the hourly limit forbids a new generation now."""
+        return self._limit.left_s(self._machine.state.generations) > 0
 
 
 class FenceWriter:
@@ -94,40 +96,7 @@ class FenceWriter:
         self._clocks = clocks
         self._layouts = Layouts(machine, primaries)
 
-    def _open_fence(self) -> str:
-        return open_fence(self._machine.state.generation, self._machine.state.script_set)
-
-    async def migrate(self, link: Link, incarnation: Incarnation) -> None:
-        """Returns when the data has a layout that the active scripts read."""
-        await self._layouts.reconcile({link: incarnation})
-
-    async def try_write(self, link: Link) -> None:
-        if partitions := self._primaries.partitions_of(link):
-            await self._scripts.try_write(link, partitions[0], self._open_fence(), ignores_maxmemory=True)
-
-    async def remove_fences(self, link: Link, delayed: NewGeneration) -> None:
-        """Stops service in the partitions that may have lost data, until the generation can begin."""
-        serving = plan.fences_to_remove(delayed, self._records, self._primaries.partitions_of(link))
-        self._records.on_removing_fences(serving)
-        await asyncio.gather(*(self._scripts.run(link, REMOVE, partition, self._open_fence()) for partition in serving))
-        if not delayed.is_loss_certain:
-            # Without this finding, the next check would report the missing fences as a certain loss.
-            current = self._machine.state.generations[-1]
-            await stored_findings.store(
-                self._scripts, link, dict.fromkeys(serving, 0), current.number, is_loss_certain=current.is_loss_certain
-            )
-
-    async def store_findings(self, link: Link, new: NewGeneration) -> bool:
-        """Stores what the check has found in each partition. Returns False if a partition was skipped."""
-        records = {partition: self._records[partition] for partition in self._primaries.partitions_of(link)}
-        found = {partition: record.found for partition, record in records.items() if record.found is not None}
-        return await stored_findings.store(self._scripts, link, found, new.number, is_loss_certain=new.is_loss_certain)
-
-    def on_generation(self, new: NewGeneration, inspected: Connected) -> None:
-        """Notes that this leader has begun a generation, so that every partition needs its fence."""
-        self._clocks.on_generation(new.cause)
-        partitions = {partition for link in inspected for partition in self._primaries.partitions_of(link)}
-        self._records.on_generation(partitions, new.to_restore)
+    # Installing the fence
 
     async def install(self, link: Link, old_leases_ms: Callable[[], int]) -> None:
         """Installs the current fence in each outdated partition. This is safe to repeat. Raises Foreign, too."""
@@ -178,3 +147,40 @@ class FenceWriter:
         if not reply.is_ok:
             found = reply.fence if reply.code == "fence_stale" else "incomplete"
             raise GenerationMoved(generation=found, expected=self._machine.state.generation)
+
+    # Preparing a generation
+
+    def _open_fence(self) -> str:
+        return open_fence(self._machine.state.generation, self._machine.state.script_set)
+
+    async def migrate(self, link: Link, incarnation: Incarnation) -> None:
+        """Returns when the data has a layout that the active scripts read."""
+        await self._layouts.reconcile({link: incarnation})
+
+    async def try_write(self, link: Link) -> None:
+        if partitions := self._primaries.partitions_of(link):
+            await self._scripts.try_write(link, partitions[0], self._open_fence(), ignores_maxmemory=True)
+
+    async def remove_fences(self, link: Link, delayed: NewGeneration) -> None:
+        """Stops service in the partitions that may have lost data, until the generation can begin."""
+        serving = plan.fences_to_remove(delayed, self._records, self._primaries.partitions_of(link))
+        self._records.on_removing_fences(serving)
+        await asyncio.gather(*(self._scripts.run(link, REMOVE, partition, self._open_fence()) for partition in serving))
+        if not delayed.is_loss_certain:
+            # Without this finding, the next check would report the missing fences as a certain loss.
+            current = self._machine.state.generations[-1]
+            await stored_findings.store(
+                self._scripts, link, dict.fromkeys(serving, 0), current.number, is_loss_certain=current.is_loss_certain
+            )
+
+    async def store_findings(self, link: Link, new: NewGeneration) -> bool:
+        """Stores what the check has found in each partition. Returns False if a partition was skipped."""
+        records = {partition: self._records[partition] for partition in self._primaries.partitions_of(link)}
+        found = {partition: record.found for partition, record in records.items() if record.found is not None}
+        return await stored_findings.store(self._scripts, link, found, new.number, is_loss_certain=new.is_loss_certain)
+
+    def on_generation(self, new: NewGeneration, inspected: Connected) -> None:
+        """Notes that this leader has begun a generation, so that every partition needs its fence."""
+        self._clocks.on_generation(new.cause)
+        partitions = {partition for link in inspected for partition in self._primaries.partitions_of(link)}
+        self._records.on_generation(partitions, new.to_restore)

@@ -1,7 +1,7 @@
-"""Reads the fences, token counters and clocks of Redis primaries for the leader. It changes nothing in Redis.
+"""Reads the fences, token counters and clock of a primary for the leader. It changes nothing in Redis.
 
-A *finding* is what one check has found in a partition. The leader keeps the latest in its memory, in `Records`. Before
-it proposes a generation, it also stores its findings in Redis, where a later leader can compare them.
+`observe` collects the evidence, and core/verdict.py judges it. A *finding* is the fence that one check has found in
+one partition. The leader remembers the latest ones in `Records`, so that it notices a fence that has gone back.
 """
 
 import asyncio
@@ -56,38 +56,6 @@ class Inspector:
         self._records = records
         self._guard = PrimaryGuard(machine, steady_s)
 
-    def take_over(self) -> None:
-        self.clocks.take_over()
-        self._guard.take_over()
-
-    def on_report(self, report: Report) -> None:
-        self.tokens.learn(report.tokens)
-        self._guard.on_report(report.run_ids)
-
-    def serving_run_ids(self, connected: Connected) -> frozenset[str]:
-        """The run ids of the accepted primaries that have partitions."""
-        accepted = self._machine.state.primaries
-        return frozenset(
-            incarnation.run_id
-            for link, incarnation in connected.items()
-            if is_accepted_primary(incarnation, accepted) and self._primaries.partitions_of(link)
-        )
-
-    async def check_new_primaries(self, connected: Connected, opposing_nodes: FindOpposingNodes) -> None:
-        """Raises Disputed or Refused if one of them must not be accepted, and the store's errors."""
-        seen = [incarnation.run_id for incarnation in connected.values()]
-        for link, incarnation in connected.items():
-            if is_accepted_primary(incarnation, self._machine.state.primaries):
-                continue
-            if against := opposing_nodes(incarnation.run_id, seen):
-                raise Disputed(
-                    f"the leader reaches a different Redis at {link.address} than {', '.join(against)}, which reach "
-                    "the accepted one: check REDIS_URL on every node"
-                )
-        if (address := self._primaries.moving_address) is not None:
-            for link, incarnation in connected.items():
-                await self._guard.check(link, incarnation, address.observer)
-
     async def observe(self, link: Link, incarnation: Incarnation, *, is_no_primary_replaced: bool) -> Observation:
         """Reads one primary, and updates `Records`. Raises Foreign, Refused and the store's errors."""
         state, address = self._machine.state, link.address
@@ -105,6 +73,7 @@ class Inspector:
         unchanged: Collection[Partition] = ()
         may_be_unreached = False
         if fences.unexplained and state.generations:
+            # An old fence is no loss if the last leader failed before it installed the new one. Its findings show that.
             found = {partition: finding.generation for partition, finding in fences.unexplained.items()}
             unchanged = await stored_findings.matching(link, found, state.generations[-1])
             may_be_unreached = cause_of(state.generations[-1]).has_unreached_partitions
@@ -130,6 +99,44 @@ class Inspector:
             *(self._scripts.run(link, CHECK, partition, fence, cluster_id=state.cluster_id) for partition in partitions)
         )
         return {p: _finding(reply, state.generation) for p, reply in zip(partitions, replies, strict=True)}
+
+    async def check_new_primaries(self, connected: Connected, opposing_nodes: FindOpposingNodes) -> None:
+        """Raises Disputed or Refused if one of them must not be accepted, and the store's errors.
+
+        A node with a wrong REDIS_URL can become the leader. It must not move the cluster to its own Redis.
+        """
+        seen = [incarnation.run_id for incarnation in connected.values()]
+        for link, incarnation in connected.items():
+            if is_accepted_primary(incarnation, self._machine.state.primaries):
+                continue
+            if against := opposing_nodes(incarnation.run_id, seen):
+                raise Disputed(
+                    f"the leader reaches a different Redis at {link.address} than {', '.join(against)}, which reach "
+                    "the accepted one: check REDIS_URL on every node"
+                )
+        await self._check_rivals_behind_one_address(connected)
+
+    async def _check_rivals_behind_one_address(self, connected: Connected) -> None:
+        if (address := self._primaries.moving_address) is not None:
+            for link, incarnation in connected.items():
+                await self._guard.check(link, incarnation, address.observer)
+
+    def take_over(self) -> None:
+        self.clocks.take_over()
+        self._guard.take_over()
+
+    def on_report(self, report: Report) -> None:
+        self.tokens.learn(report.tokens)
+        self._guard.on_report(report.run_ids)
+
+    def serving_run_ids(self, connected: Connected) -> frozenset[str]:
+        """The run ids of the accepted primaries that have partitions."""
+        accepted = self._machine.state.primaries
+        return frozenset(
+            incarnation.run_id
+            for link, incarnation in connected.items()
+            if is_accepted_primary(incarnation, accepted) and self._primaries.partitions_of(link)
+        )
 
 
 def _finding(reply: Reply, decided_generation: int) -> Finding:

@@ -1,12 +1,10 @@
 """Restores the holds after a possible data loss, and ends the quarantine as early as is safe.
 
-The partitions concerned are closed meanwhile: they have a fence with which no node works. The leader asks every node
-for the holds that it knows, merges them into Redis, and opens the partitions. If every node has responded, the
-quarantine ends at once. Otherwise it lasts until the leases must have ended that the missing nodes may have granted, or
-until these nodes respond. A primary that fails at any step keeps its partitions closed, and the others go on.
+Redis has come back empty, but Alice still relies on her lease. So the leader asks every node for the holds that it
+knows, merges them into the closed partitions, and opens those.
 
-A release among the partition's recorded lock events also proves that a hold has ended. Re-entrant holds are the
-exception. Redis may have had too low a count for such a hold, and recorded its end one release too early.
+A node that does not respond is *missing*, and may have granted any lock. So the quarantine ends at once only if every
+node has responded. Otherwise it lasts until the missing nodes' leases must have ended, or until those nodes respond.
 """
 
 import asyncio
@@ -90,6 +88,126 @@ class Restoration:
         self._known_holds = known_holds
         self.take_over(lambda: False)
 
+    # The plain path
+
+    async def reconcile(self) -> None:
+        """Restore and open the closed partitions, and shorten quarantines.
+
+        Errors of single primaries are recorded in `PrimaryChecks`. Raises NotCommitted. After any error, it must be
+        called again.
+        """
+        state = self._machine.state
+        if state.generation != self._generation:
+            self._begin(state.generation)
+        if not state.generation:
+            return
+        fence_when_open = open_fence(self._generation, state.script_set)
+        await self._discover_quarantines(fence_when_open)
+        closed = self._fenced_among(self._closed())
+        quarantined = self._fenced_among(self._quarantined())
+
+        if closed or await self._can_learn_more(quarantined):
+            await self._close_restore_and_open(closed, quarantined, fence_when_open)
+        else:
+            # Shortening must not come before the check above. A node that is back may end the quarantine, and its
+            # releases must be merged first.
+            await self._shorten(quarantined, fence_when_open)
+
+    async def _close_restore_and_open(
+        self, closed: frozenset[Partition], quarantined: frozenset[Partition], fence_when_open: str
+    ) -> None:
+        """Quarantined partitions are closed again, because a node that was missing has brought further holds.
+
+        Each step continues with the partitions in which the step before has succeeded.
+        """
+        fence_when_closed = closed_fence(self._generation)
+        self._records.on_closing(quarantined)
+        newly_closed = await self._each(quarantined - closed, partial(self._install, fence_when_closed))
+        restored = await self._restore(closed | newly_closed)
+        ready_to_open = await self._shorten(restored, fence_when_closed)
+        opened = await self._each(ready_to_open, partial(self._install, fence_when_open))
+        self._records.on_opened(opened)
+
+    async def _restore(self, partitions: frozenset[Partition]) -> frozenset[Partition]:
+        """Returns the partitions that have all known holds now."""
+        began, state = steady_s(), self._machine.state
+        responses = await self._fetch_holds(self._node_statuses.may_know_holds(state))
+        known_at = steady_s()
+
+        # Each page has the remaining times of its own moment, so they are first converted to `known_at`.
+        pages = [page for node_pages in responses.values() for page in node_pages]
+        holds = latest_holds(hold.after(known_at - came_at) for came_at, page in pages for hold in page.holds)
+        by_partition, omitted_ms = self._without_forced(holds, partitions)
+        # A node may have forgotten leases, as in a crash. The quarantine must outlast those, and the omitted ones.
+        forgotten = [(came_at, page) for came_at, page in pages if page.forgotten_left_ms]
+        if omitted_ms:
+            forgotten.append((known_at, Page([], forgotten_left_ms=omitted_ms, forgot_ago_ms=0)))
+
+        restored = await self._each(partitions, partial(self._write, by_partition, known_at))
+        self._records.on_restoration(restored)
+        self._restored = self._summarize(state, responses, forgotten)
+        if len(state.generations) > 1:
+            self._clocks.on_restored(self._nodes_with_unknown_leases(responses))
+            _log_restoration(state, responses, took_s=steady_s() - began)
+        return restored
+
+    async def _fetch_holds(self, nodes: list[NodeId]) -> dict[NodeId, _Pages]:
+        responses = await asyncio.gather(*(self._known_holds.of(node, self._generation) for node in nodes))
+        return dict(zip(nodes, responses, strict=True))
+
+    async def _write(self, holds: Mapping[Partition, list[KnownHold]], known_at: float, partition: Partition) -> None:
+        """Merges a partition's holds into Redis, in batches. Their remaining times are those at `known_at`.
+
+        The script skips a hold whose release is among the partition's recorded lock events, unless it is re-entrant:
+        Redis may have had too low a count for such a hold, and recorded its end one release too early.
+        """
+        pending = await self._without_free(partition, holds[partition])
+        fence = closed_fence(self._generation)
+        # On a Redis that may evict keys, each hold also gets a guard against that.
+        guard = int(self._primaries.table[partition.number].may_evict)
+        merged = 0
+        while batch := pending[merged : merged + BATCH_HOLDS]:
+            keys, items = batch_keys(partition, batch), batch_items(batch, steady_s() - known_at)
+            reply = await self._run(RESTORE_HOLD, partition, fence, guard=guard, keys=keys, items=items)
+            merged += reply.merged
+
+    async def _shorten(self, partitions: Collection[Partition], fence: str) -> frozenset[Partition]:
+        """Returns the partitions whose quarantine is now as short as it can be."""
+        now = steady_s()
+        unrestored_ms = self._unrestored_leases_ms(self._restored)
+        old_leases_ms = self.old_leases_ms()
+
+        async def shorten(partition: Partition) -> None:
+            record = self._records[partition]
+            wanted_ms = quarantine.shorten_to_ms(record, now, old_leases_ms=old_leases_ms, unrestored_ms=unrestored_ms)
+            if wanted_ms is not None:
+                reply = await self._run(SHORTEN_QUARANTINE, partition, fence, quarantine_ms=wanted_ms)
+                self._records.on_quarantine_reported(partition, now + reply.left_ms / 1000)
+
+        return await self._each(partitions, shorten)
+
+    def _unrestored_leases_ms(self, restored: Restored) -> int:
+        if not self._is_in_term():
+            raise NotCommitted(reason="this node is no longer the leader")
+        state, now = self._machine.state, steady_s()
+        if not state.setting("quarantine"):
+            return 0
+        self._node_statuses.track_generation(state)
+        other_nodes_ms = self._node_statuses.old_leases_left_ms(state, restored.nodes)
+        return quarantine.unrestored_leases_ms(restored, other_nodes_ms, now)
+
+    def _summarize(self, state: State, responses: Mapping[NodeId, _Pages], forgotten: _Pages) -> Restored:
+        """`forgotten`: the pages that report running leases which were not restored."""
+        responders = frozenset(node for node, pages in responses.items() if pages)
+        forgotten_end_at = 0.0
+        last_missed_change_at = self._node_statuses.granted_until(state, responders)
+        for came_at, page in forgotten:
+            forgotten_end_at = max(forgotten_end_at, came_at + page.forgotten_left_ms / 1000)
+            last_missed_change_at = max(last_missed_change_at, came_at - page.forgot_ago_ms / 1000 / DRIFT_FACTOR)
+        return Restored(responders, forgotten_end_at, last_missed_change_at)
+
+    # The state of the restoration
+
     def take_over(self, is_in_term: Callable[[], bool]) -> None:
         """Begin a new term. `is_in_term` returns whether it is still current."""
         self._is_in_term = is_in_term
@@ -115,47 +233,13 @@ class Restoration:
         """How long leases of older generations can still run. Raises NotCommitted if that is not known any more."""
         return self._unrestored_leases_ms(Restored())
 
-    async def reconcile(self) -> None:
-        """Restore and open the closed partitions, and shorten quarantines.
-
-        Errors of single primaries are recorded in `PrimaryChecks`. Raises NotCommitted. After any error, it must be
-        called again.
-        """
-        state = self._machine.state
-        if state.generation != self._generation:
-            self._begin(state.generation)
-        if not state.generation:
-            return
-        fence_when_open = open_fence(self._generation, state.script_set)
-        await self._discover_quarantines(fence_when_open)
-        closed = self._fenced_among(self._closed())
-        quarantined = self._fenced_among(self._quarantined())
-
-        if closed or await self._can_learn_more(quarantined):
-            await self._close_restore_and_open(closed, quarantined, fence_when_open)
-        else:
-            # Shortening must not come before the check above. A node that is back may end the quarantine, and its
-            # releases must be merged first.
-            await self._shorten(quarantined, fence_when_open)
-
     async def _discover_quarantines(self, fence_when_open: str) -> None:
         """Finds the quarantines that this leader does not know. Redis reports one when it is asked to shorten it."""
         fenced = self._fenced_among(self._records.partitions)
         await self._shorten(fenced - self._closed() - self._quarantined(), fence_when_open)
 
-    async def _close_restore_and_open(
-        self, closed: frozenset[Partition], quarantined: frozenset[Partition], fence_when_open: str
-    ) -> None:
-        """Each step continues with the partitions in which the step before has succeeded."""
-        fence_when_closed = closed_fence(self._generation)
-        self._records.on_closing(quarantined)
-        newly_closed = await self._each(quarantined - closed, partial(self._install, fence_when_closed))
-        restored = await self._restore(closed | newly_closed)
-        ready_to_open = await self._shorten(restored, fence_when_closed)
-        opened = await self._each(ready_to_open, partial(self._install, fence_when_open))
-        self._records.on_opened(opened)
-
     def _fenced_among(self, partitions: Iterable[Partition]) -> frozenset[Partition]:
+        """Those that have got the current fence, on a connection that has not changed since."""
         return frozenset(filter(self._checks.is_fenced, partitions))
 
     def _closed(self) -> frozenset[Partition]:
@@ -163,16 +247,6 @@ class Restoration:
 
     def _quarantined(self) -> frozenset[Partition]:
         return quarantine.quarantined(self._records, steady_s())
-
-    def _unrestored_leases_ms(self, restored: Restored) -> int:
-        if not self._is_in_term():
-            raise NotCommitted(reason="this node is no longer the leader")
-        state, now = self._machine.state, steady_s()
-        if not state.setting("quarantine"):
-            return 0
-        self._node_statuses.track_generation(state)
-        other_nodes_ms = self._node_statuses.old_leases_left_ms(state, restored.nodes)
-        return quarantine.unrestored_leases_ms(restored, other_nodes_ms, now)
 
     async def _each(
         self, partitions: Iterable[Partition], step: Callable[[Partition], Awaitable[None]]
@@ -192,21 +266,6 @@ class Restoration:
                 raise result
         return frozenset(done)
 
-    async def _shorten(self, partitions: Collection[Partition], fence: str) -> frozenset[Partition]:
-        """Returns the partitions whose quarantine is now as short as it can be."""
-        now = steady_s()
-        unrestored_ms = self._unrestored_leases_ms(self._restored)
-        old_leases_ms = self.old_leases_ms()
-
-        async def shorten(partition: Partition) -> None:
-            record = self._records[partition]
-            wanted_ms = quarantine.shorten_to_ms(record, now, old_leases_ms=old_leases_ms, unrestored_ms=unrestored_ms)
-            if wanted_ms is not None:
-                reply = await self._run(SHORTEN_QUARANTINE, partition, fence, quarantine_ms=wanted_ms)
-                self._records.on_quarantine_reported(partition, now + reply.left_ms / 1000)
-
-        return await self._each(partitions, shorten)
-
     async def _can_learn_more(self, quarantined: Collection[Partition]) -> bool:
         """Whether another restoration would know more than the last one. It is worth closing partitions only then."""
         if not quarantined:
@@ -217,41 +276,6 @@ class Restoration:
         back = [node for node in self._node_statuses.working_with(state) if node not in self._restored.nodes]
         responses = await self._fetch_holds(back)
         return any(responses.values())
-
-    async def _restore(self, partitions: frozenset[Partition]) -> frozenset[Partition]:
-        """Returns the partitions that have all known holds now."""
-        began, state = steady_s(), self._machine.state
-        responses = await self._fetch_holds(self._node_statuses.may_know_holds(state))
-        known_at = steady_s()
-
-        pages = [page for node_pages in responses.values() for page in node_pages]
-        holds = latest_holds(hold.after(known_at - came_at) for came_at, page in pages for hold in page.holds)
-        by_partition, omitted_ms = self._without_forced(holds, partitions)
-        forgotten = [(came_at, page) for came_at, page in pages if page.forgotten_left_ms]
-        if omitted_ms:
-            forgotten.append((known_at, Page([], forgotten_left_ms=omitted_ms, forgot_ago_ms=0)))
-
-        restored = await self._each(partitions, partial(self._write, by_partition, known_at))
-        self._records.on_restoration(restored)
-        self._restored = self._summarize(state, responses, forgotten)
-        if len(state.generations) > 1:
-            self._clocks.on_restored(self._nodes_with_unknown_leases(responses))
-            _log_restoration(state, responses, took_s=steady_s() - began)
-        return restored
-
-    async def _fetch_holds(self, nodes: list[NodeId]) -> dict[NodeId, _Pages]:
-        responses = await asyncio.gather(*(self._known_holds.of(node, self._generation) for node in nodes))
-        return dict(zip(nodes, responses, strict=True))
-
-    def _summarize(self, state: State, responses: Mapping[NodeId, _Pages], forgotten: _Pages) -> Restored:
-        """`forgotten`: the pages that report running leases which were not restored."""
-        responders = frozenset(node for node, pages in responses.items() if pages)
-        forgotten_end_at = 0.0
-        last_missed_change_at = self._node_statuses.granted_until(state, responders)
-        for came_at, page in forgotten:
-            forgotten_end_at = max(forgotten_end_at, came_at + page.forgotten_left_ms / 1000)
-            last_missed_change_at = max(last_missed_change_at, came_at - page.forgot_ago_ms / 1000 / DRIFT_FACTOR)
-        return Restored(responders, forgotten_end_at, last_missed_change_at)
 
     def _nodes_with_unknown_leases(self, responses: Mapping[NodeId, _Pages]) -> list[str]:
         """The names of the nodes that did not respond, or have forgotten leases that may still run."""
@@ -283,17 +307,6 @@ class Restoration:
                 else:
                     kept[partition].append(hold)
         return kept, omitted_ms
-
-    async def _write(self, holds: Mapping[Partition, list[KnownHold]], known_at: float, partition: Partition) -> None:
-        """Merges a partition's holds into Redis, in batches. Their remaining times are those at `known_at`."""
-        pending = await self._without_free(partition, holds[partition])
-        fence = closed_fence(self._generation)
-        guard = int(self._primaries.table[partition.number].may_evict)
-        merged = 0
-        while batch := pending[merged : merged + BATCH_HOLDS]:
-            keys, items = batch_keys(partition, batch), batch_items(batch, steady_s() - known_at)
-            reply = await self._run(RESTORE_HOLD, partition, fence, guard=guard, keys=keys, items=items)
-            merged += reply.merged
 
     async def _without_free(self, partition: Partition, holds: list[KnownHold]) -> list[KnownHold]:
         """Leaves out the ended holds of free locks. On a cluster that has been in use, these are nearly all."""

@@ -1,32 +1,29 @@
 """Maintains the in-sync replicas of each primary: which ones join the set, and which ones leave it.
 
-A replica joins in two steps. First all nodes begin to wait for it. When they have reported that, and the replica has
-all that the primary had by then, it has every acknowledged write. Then it is *complete*, and a failover to it loses
-nothing. A replica that is in the set from the beginning of a generation is complete at once, because no node works
-under the new fence without knowing the set.
+The set is in the log, and every response waits for its *members*. The leader calls `reconcile` about once a second.
 
-A replica that lags or disconnects leaves only if nobody may be promoting it: see `removal_rule`. One that must stay
-for long is *excused*: renewals of leases stop waiting for it. The same decision ends its being complete, so that a
-later failover to it restores the holds.
+A replica joins in two steps, because a node that has not applied the decision yet still acknowledges writes without
+it. First the log names it. When all nodes have reported that they wait for it, and it has all that the primary had by
+then, it has every acknowledged write. Then it is *complete*, and a failover to it loses nothing.
 
-A *backup* is a replica that reports `replica-priority 0`. Sentinel never promotes it, so it stays out of the set unless
-the minimum needs it. It leaves by the same decision as a replica that lags, and promoting it counts as a possible loss.
+A member that lags or disconnects leaves, so that writes can go on. But it may be silent because Sentinel is promoting
+it, and the writes that the old primary then acknowledged without it would be lost. So `RemovalCheck` is asked first.
 """
 
 import asyncio
 import logging
-from collections import deque
 from collections.abc import Callable, Collection, Iterable, Mapping
-from dataclasses import dataclass, field
 from functools import partial
 from typing import NamedTuple
 
 import msgspec
 
 from simpul_server.decisions.decide import Decisions
+from simpul_server.decisions.leader.backup_replicas import backup_run_ids, without_spare_backups
 from simpul_server.decisions.leader.group.core.membership import first_sets
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.leader.replica_removal import RemovalCheck
+from simpul_server.decisions.leader.replica_watch import ReplicaWatch
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.decisions.replicated.accepted import is_accepted_primary
 from simpul_server.decisions.replicated.commands import SINCE, InSync, KeepInSync, Replica
@@ -36,6 +33,7 @@ from simpul_server.raft.messages import NodeId
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.link import Link
+from simpul_server.store.durability.removal_rule import Obstacle
 from simpul_server.store.durability.replica_probe import Probe, Problem, ReplicaProber
 from simpul_server.store.durability.replication import Replication, replication_of
 from simpul_server.store.topology.electors import Electors
@@ -44,66 +42,23 @@ from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 
-LAG_S = 1.5
-"""A replica lags if it lacks what the primary had so many seconds ago. An idle replica confirms once a second."""
-CONFIRMS_EVERY_S = 1.0
-SUSPECT_S = 0.5
-"""With this much lag, a replica may be due to leave at the next pass."""
-BACKUPS_REMEMBERED = 16
-
 
 class Policy(NamedTuple):
     """This node's durability settings."""
 
     waits: bool
+    """Whether responses wait for replicas at all."""
     minimum: int | None
-    """None: the `min-replicas-to-write` of Redis."""
+    """The fewest members with which writes are accepted. None: the `min-replicas-to-write` of Redis."""
     client_name: str
 
 
-class _Silence(NamedTuple):
-    since_s: float
-    """The latest time at which the replica can have lost contact with the primary."""
-    copied: int | None
-    """The offset at which it has stopped; None if it is disconnected."""
-
-
-@dataclass(slots=True)
-class _Watched:
-    """What this leader has seen of one primary."""
-
-    prober: ReplicaProber
-    removal: RemovalCheck
-    offsets: deque[tuple[float, int]] = field(default_factory=deque)
-    """Its offset at the latest passes, with their times."""
-    silences: dict[Replica, _Silence] = field(default_factory=dict)
-    applied_index: int | None = None
-    """The log index of the current in-sync sets, once all nodes have reported that they wait for those replicas."""
-    catch_up_offset: int | None = None
-    """The primary's offset after those reports; None until it was read. A member is complete when it gets there."""
-
-    def due_offset(self, now: float, offset: int) -> int:
-        """Record the current offset. Returns the one that a replica must have reached."""
-        self.offsets.append((now, offset))
-        while len(self.offsets) > 1 and self.offsets[1][0] <= now - LAG_S:
-            self.offsets.popleft()
-        return self.offsets[0][1] if self.offsets[0][0] <= now - LAG_S else 0
-
-    def silent_since(self, now: float, replication: Replication, members: Iterable[Replica]) -> dict[Replica, float]:
-        """Record and return the members that are disconnected or behind. Call `due_offset` first."""
-        before, self.silences = self.silences, {}
-        for member in members:
-            copied = replication.copied.get(member.address)
-            if member in before and copied in (None, before[member].copied):
-                self.silences[member] = before[member]
-            elif copied is None:
-                self.silences[member] = _Silence(now, None)
-            else:
-                behind_since_s = next((at_s for at_s, offset in self.offsets if offset > copied), now)
-                if behind_since_s <= now - SUSPECT_S:
-                    # An idle replica may have been in contact until its next confirmation was due.
-                    self.silences[member] = _Silence(behind_since_s + CONFIRMS_EVERY_S, copied)
-        return {member: silence.since_s for member, silence in self.silences.items()}
+class _Members(NamedTuple):
+    replicas: list[Replica]
+    blocked_reason: str
+    """Why some of them stay although they confirm no writes; empty if none does."""
+    probes: dict[str, Probe]
+    """Of the replicas that keep up, by address."""
 
 
 class InSyncControl:
@@ -127,34 +82,13 @@ class InSyncControl:
         self._electors = electors
         self._node_statuses = node_statuses
         self._members = members
-        self._watched: dict[Incarnation, _Watched] = {}
-
-    @property
-    def is_supported_by_all(self) -> bool:
-        """Whether every node can read these decisions. A node of an earlier release would exit. A founder that has
-        never run does not count."""
-        state, latest = self._machine.state, self._node_statuses.latest
-        return bool(state.in_sync_index) or all(
-            latest[node].report.log_version >= SINCE[KeepInSync] if node in latest else node not in state.nodes
-            for node in self._members()
-        )
-
-    async def for_new_generation(
-        self, connected: Mapping[Link, Incarnation], run_ids: Collection[str]
-    ) -> tuple[InSync, ...]:
-        """The first sets of a generation. `run_ids`: those of all its primaries.
-
-        Raises Refused or the store's errors."""
-        sets = await self._next_sets(connected, run_ids, queried=connected)
-        if self._primaries.group is not None:
-            if (in_group := first_sets(sets, self._machine.state)) is None:
-                raise Refused(StoreTooFewReplicas())
-            return in_group
-        reached = {incarnation.run_id for incarnation in connected.values()}
-        return tuple(_with_complete(new, new.replicas) if new.primary in reached else new for new in sets)
+        self._watched: dict[Incarnation, ReplicaWatch] = {}
 
     async def reconcile(self) -> None:
-        """Propose new sets if they have changed. Raises the errors of the store and of decisions."""
+        """Propose new sets if they have changed. Raises the errors of the store and of decisions.
+
+        Only a Redis Cluster has several primaries. Otherwise there is one link, and one set.
+        """
         state = self._machine.state
         generation, index, before = state.generation, state.in_sync_index, state.in_sync
         links = {link: link.incarnation for link in self._primaries.links if link.incarnation is not None}
@@ -175,6 +109,7 @@ class InSyncControl:
     async def _next_sets(
         self, connected: Mapping[Link, Incarnation], run_ids: Collection[str], queried: Iterable[Link]
     ) -> tuple[InSync, ...]:
+        """The sets of the primaries with these `run_ids`. Those that are not `queried` keep theirs."""
         self._watched = {
             primary: self._watched.get(primary) or self._watch(link, primary) for link, primary in connected.items()
         }
@@ -187,54 +122,44 @@ class InSyncControl:
         found = (new for _, new in sorted(sets.items()) if new is not None)
         return tuple(new for new in found if new.replicas or new.minimum or new.backup_run_ids)
 
-    def _watch(self, link: Link, primary: Incarnation) -> _Watched:
-        prober = ReplicaProber(self._primaries.server, link.execute, client_name=self._policy.client_name)
-        queries = partial(self._electors.queries, link, primary.run_id)
-        return _Watched(prober, RemovalCheck(prober, queries, self._electors.sentinel_contacts, link.replica_contacts))
-
     async def _next_set(self, link: Link, primary: Incarnation, before: InSync | None) -> InSync | None:
+        """None if responses do not wait for replicas, by this node's setting or because Redis lacks what that needs."""
         offers, watched = link.offers, self._watched[primary]
         if not (self._policy.waits and primary.has_both_ids and offers and offers.allows("WAIT")):
             return None
         info, configured = await link.execute_all([("INFO", "replication"), ("CONFIG", "GET", "min-replicas-to-write")])
         replication = replication_of(info)
         if replication is None:
-            return before
+            return before  # it is no longer a primary
         current = offers.with_info(info)
         minimum = self._minimum(current.min_replicas_to_write(configured))
         replication_id = current.info.get("master_replid", "")
         members = before.replicas if before else ()
         if before is not None and before.replication_id != replication_id:
-            # Responses still wait for these addresses, but each replica must be verified and become complete again.
+            # The primary has begun another stream. Responses still wait for these addresses, but each
+            # replica must be verified and become complete again.
             members = tuple(Replica(replica.address, run_id="") for replica in members)
         replicas, blocked_reason, probes = await self._next_members(
             watched, replication, members, replication_id, minimum
         )
         if len(replicas) < minimum:
-            # Those that lag still have every acknowledged write, because nothing is acknowledged without them.
+            # The set never shrinks below the minimum. So those that lag stay, and nothing is acknowledged without them.
             staying = {replica.address for replica in replicas}
             replicas += [replica for replica in members if replica.address not in staying]
         replicas.sort(key=lambda replica: replica.address)
-        backups = _backup_run_ids(before, probes.values(), replicas) if self._primaries.has_one_address else ()
+        backups = backup_run_ids(before, probes.values(), replicas) if self._primaries.has_one_address else ()
         in_sync = InSync(primary.run_id, replication_id, tuple(replicas), minimum, blocked_reason, backups)
         return _with_complete(in_sync, self._caught_up(watched, replication, members))
 
-    def _minimum(self, min_replicas_to_write: int) -> int:
-        if self._policy.minimum is not None:
-            return self._policy.minimum
-        group = self._primaries.group
-        return max(min_replicas_to_write, default_minimum(group.url) if group else 0)
-
     async def _next_members(
         self,
-        watched: _Watched,
+        watched: ReplicaWatch,
         replication: Replication,
         members: Collection[Replica],
         replication_id: str,
         minimum: int,
-    ) -> tuple[list[Replica], str, dict[str, Probe]]:
-        """The replicas that keep up and the members that must not leave; the reason for the latter; and the probes
-        of the former. Backups count only up to `minimum`."""
+    ) -> _Members:
+        """The replicas that keep up, and the members that do not but must stay."""
         now = steady_s()
         due = watched.due_offset(now, replication.offset)
         by_address = {member.address: member for member in members}
@@ -245,7 +170,7 @@ class InSyncControl:
         ]
         leaving = [member for member in members if member.address not in keeping_up]
         disconnected = [member for member in leaving if member.address not in replication.copied]
-        # In a group only the log promotes a replica, so nobody needs to be asked before one leaves.
+        # In a replication group only the log promotes a replica, so nobody needs to be asked before one leaves.
         is_group = self._primaries.group is not None
         silent_since = {} if is_group else watched.silent_since(now, replication, members)
         watched.removal.note_successors(self._node_statuses.successors_of(replication_id, self._machine.state))
@@ -253,35 +178,64 @@ class InSyncControl:
             watched.prober.probe(keeping_up, replication, replication_id),
             watched.removal.poll_obstacles(silent_since, leaving, replication_id, minimum, disconnected=disconnected),
         )
-        may_excuse = len(probes) >= minimum  # otherwise renewals could not pass anyway
-        replicas = [
-            _excused(member) if may_excuse and obstacle.excuses_renewals else member
-            for member, obstacle in obstacles.items()
-        ]
-        backups: list[Replica] = []
+        replicas = _kept_members(obstacles, may_excuse=len(probes) >= minimum)
         for address, probe in probes.items():
-            replica = _probed(address, probe, by_address.get(address), is_group=is_group)
-            (backups if probe.is_backup else replicas).append(replica)
-        backups.sort(key=lambda backup: (backup.address not in by_address, backup.address))
-        reasons = (
-            f"The replica {member.address} confirms no writes, but stays in the in-sync set: {obstacle.reason}."
-            for member, obstacle in obstacles.items()
-        )
-        needed = max(0, minimum - sum(not replica.is_excused for replica in replicas))
-        return replicas + backups[:needed], " ".join(reasons), probes
+            replicas.append(_probed(address, probe, by_address.get(address), is_group=is_group))
+        return _Members(without_spare_backups(replicas, probes, by_address, minimum), _describe(obstacles), probes)
 
-    def _caught_up(self, watched: _Watched, replication: Replication, members: Iterable[Replica]) -> list[Replica]:
-        """The members that have everything that the primary had when the last node began to wait for them."""
+    def _caught_up(self, watched: ReplicaWatch, replication: Replication, members: Iterable[Replica]) -> list[Replica]:
+        """The members that have everything that the primary had when the last node began to wait for them.
+
+        This takes passes: one sees that all nodes wait, and the next records the offset that a member must reach.
+        """
         state = self._machine.state
         if watched.applied_index != state.in_sync_index:
             watched.applied_index = state.in_sync_index if self._node_statuses.all_wait_for_in_sync(state) else None
-            # `replication` may be older than the last report, so the next pass records the offset.
+            # `replication` may have been read before the last of those reports.
             watched.catch_up_offset = None
             return []
         if watched.catch_up_offset is None:
             watched.catch_up_offset = replication.offset
         caught_up = {address for address, copied in replication.copied.items() if copied >= watched.catch_up_offset}
         return [replica for replica in members if replica.address in caught_up]
+
+    async def for_new_generation(
+        self, connected: Mapping[Link, Incarnation], run_ids: Collection[str]
+    ) -> tuple[InSync, ...]:
+        """The first sets of a generation. `run_ids`: those of all its primaries.
+
+        Their members are complete at once, because no node works in that generation without knowing the sets.
+        Raises Refused or the store's errors."""
+        sets = await self._next_sets(connected, run_ids, queried=connected)
+        if self._primaries.group is not None:
+            if (in_group := first_sets(sets, self._machine.state)) is None:
+                raise Refused(StoreTooFewReplicas())
+            return in_group
+        reached = {incarnation.run_id for incarnation in connected.values()}
+        return tuple(_with_complete(new, new.replicas) if new.primary in reached else new for new in sets)
+
+    def _minimum(self, min_replicas_to_write: int) -> int:
+        if self._policy.minimum is not None:
+            return self._policy.minimum
+        group = self._primaries.group
+        return max(min_replicas_to_write, default_minimum(group.url) if group else 0)
+
+    @property
+    def is_supported_by_all(self) -> bool:
+        """Whether every node can read these decisions. A node of an earlier release would exit. A founder that has
+        never run does not count."""
+        state, latest = self._machine.state, self._node_statuses.latest
+        return bool(state.in_sync_index) or all(
+            latest[node].report.log_version >= SINCE[KeepInSync] if node in latest else node not in state.nodes
+            for node in self._members()
+        )
+
+    def _watch(self, link: Link, primary: Incarnation) -> ReplicaWatch:
+        prober = ReplicaProber(self._primaries.server, link.execute, client_name=self._policy.client_name)
+        queries = partial(self._electors.queries, link, primary.run_id)
+        return ReplicaWatch(
+            prober, RemovalCheck(prober, queries, self._electors.sentinel_contacts, link.replica_contacts)
+        )
 
 
 def _probed(address: str, probe: Probe, member: Replica | None, *, is_group: bool) -> Replica:
@@ -297,18 +251,27 @@ def _probed(address: str, probe: Probe, member: Replica | None, *, is_group: boo
     )
 
 
+def _kept_members(obstacles: Mapping[Replica, Obstacle], *, may_excuse: bool) -> list[Replica]:
+    """The silent members that must stay. `may_excuse` is False if too few others are left for any renewal to pass."""
+    return [
+        _excused(member) if may_excuse and obstacle.excuses_renewals else member
+        for member, obstacle in obstacles.items()
+    ]
+
+
 def _excused(member: Replica) -> Replica:
+    """Renewals no longer wait for it, so it is no longer complete. After a failover to it, its expired copy of a lease
+    would otherwise admit a second holder."""
     if member.is_excused:
         return member
     return Replica(member.address, "", is_excused=True, excused_run_id=member.run_id if member.is_complete else "")
 
 
-def _backup_run_ids(before: InSync | None, probes: Iterable[Probe], members: Iterable[Replica]) -> tuple[str, ...]:
-    earlier = before.backup_run_ids if before else ()
-    connected = [probe.run_id for probe in probes if probe.is_backup and probe.run_id]
-    in_sync = {member.known_run_id for member in members}
-    run_ids = [run_id for run_id in dict.fromkeys((*earlier, *connected)) if run_id not in in_sync]
-    return tuple(run_ids[-(BACKUPS_REMEMBERED + len(connected)) :])
+def _describe(obstacles: Mapping[Replica, Obstacle]) -> str:
+    return " ".join(
+        f"The replica {member.address} confirms no writes, but stays in the in-sync set: {obstacle.reason}."
+        for member, obstacle in obstacles.items()
+    )
 
 
 def _with_complete(in_sync: InSync, complete: Collection[Replica]) -> InSync:

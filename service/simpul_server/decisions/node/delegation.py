@@ -1,9 +1,12 @@
-"""Whether this node may grant leases now, and of what length. This limits what the others must assume when the node is
-silent.
+"""Whether this node may grant leases now, and of what length.
 
-A node may grant leases for `delegation_ms` after it sent the last report that a leader acknowledged, and no lease
-longer than the announced length. So after that report, all its leases expire within the delegation plus the announced
-length, whatever happens to the node.
+Suppose that a node is cut off, and Redis then loses its data. The leader cannot ask that node which locks it has
+granted, and must wait until all its leases have ended. Two limits let it know when that is:
+
+* A node grants leases only during its *delegation*: for `delegation_ms` after it sent the last acknowledged report.
+* It grants no lease that is longer than the length that it has *announced* in the log.
+
+So after that report, all its leases end within the delegation plus the announced length, whatever happens to the node.
 """
 
 import asyncio
@@ -18,8 +21,8 @@ from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
 
 _STEPS_MS = (60_000, 10 * 60_000, 60 * 60_000, LEASE_MS_MAX)
-"""The lengths that are announced. There are only a few, because each announcement is a decision of the cluster. Longer
-ones also make the quarantine longer if the node fails."""
+"""The lengths that are announced. There are only a few, because each announcement is a decision of the cluster. After
+a loss of data, a silent node with a longer one keeps locks from being granted for longer."""
 LEADERLESS_START_S = 5.0
 """How long a starting node that knows no leader stays unready, so that /readyz returns 503. Afterwards it serves the
 requests that need no leader, those of queues and caches."""
@@ -63,6 +66,62 @@ class Delegation:
         self._was_extended = self._was_extended or delegation_ms > 0
         self.ends_at = max(self.ends_at, sent_at + delegation_ms / 1000)
 
+    def covers(self, ttl_ms: int) -> bool:
+        """Whether a lease of this length may be granted now. If not, call `obtain`."""
+        return steady_s() <= self.ends_at and ttl_ms <= self._announcement.lease_ms
+
+    async def obtain(self, ttl_ms: int) -> None:
+        """Announce leases of this length if the present announcement is shorter. Raises LeaseNotCovered or
+        NoDelegation.
+        """
+        self.check()
+        step_ms = next((step_ms for step_ms in self._steps_ms if step_ms >= ttl_ms), LEASE_MS_MAX)
+        self._wanted[step_ms] += 1
+        try:
+            for _ in range(_ANNOUNCED_AT_MOST):
+                if ttl_ms > self._announcement.lease_ms:
+                    longest_ms = max(length_ms for length_ms, requests in self._wanted.items() if requests)
+                    await self._announcement.replace(longest_ms)
+        finally:
+            self._wanted[step_ms] -= 1
+            self._grace_ends_at = steady_s() + GRANT_GRACE_S
+        if ttl_ms > self._announcement.lease_ms:
+            reason = "no leader decided it in time"
+            raise LeaseNotCovered(ttl_ms=ttl_ms, cap_ms=self._announcement.lease_ms, reason=reason)
+        self.check()
+
+    def check(self) -> None:
+        """Raises NoDelegation if this node may not grant leases now, or NodeRemoved if it never will."""
+        now = steady_s()
+        if now > self.ends_at:
+            if self._refusal is not None:
+                raise self._refusal.with_traceback(None)
+            raise NoDelegation(silent_ms=round((now - self.last_contact_s) * 1000))
+
+    def left_s(self) -> float:
+        """How many seconds this node may still grant locks without a response from a leader."""
+        return max(0.0, self.ends_at - steady_s())
+
+    def lower_if_due(self) -> None:
+        """Announce the usual length again when no lease of this node needs a longer one, so that the leader need
+        not wait as long if this node crashes.
+
+        This happens only while the delegation is valid. Once this node is unreachable from the leader, the leader uses
+        the length that was announced at that time.
+        """
+        if steady_s() < self._grace_ends_at:
+            return
+        is_high = self._announcement.is_possible and self._announcement.decided.lease_ms > self._usual_ms
+        is_in_flight = any(self._wanted.values()) or (self._lowering is not None and not self._lowering.done())
+        if is_high and not is_in_flight and self.left_s() > 0 and self._leases.left_ms() <= self._covered_ms():
+            self._lowering = background.finite(self._announcement.replace(self._usual_ms), "announcing shorter leases")
+
+    def _covered_ms(self) -> float:
+        """How long the others wait for leases of the usual length."""
+        return self._usual_ms * DRIFT_FACTOR
+
+    # The start of the node, and its removal
+
     def close(self, refusal: SimpulError | None) -> None:
         """Refuse leases with this error once the delegation has ended. None: the node is a member again, and waits for
         its first delegation as after a start.
@@ -81,56 +140,3 @@ class Delegation:
         """
         limit_s = START_WITH_LEADER_S if has_leader else LEADERLESS_START_S
         return not self._was_extended and steady_s() < self._started_at + limit_s
-
-    def covers(self, ttl_ms: int) -> bool:
-        """Whether `obtain` would return at once. This is for the hot path."""
-        return steady_s() <= self.ends_at and ttl_ms <= self._announcement.lease_ms
-
-    def left_s(self) -> float:
-        """How many seconds this node may still grant locks without a response from a leader."""
-        return max(0.0, self.ends_at - steady_s())
-
-    def check(self) -> None:
-        """Raises NoDelegation if this node may not grant leases now, or NodeRemoved if it never will."""
-        now = steady_s()
-        if now > self.ends_at:
-            if self._refusal is not None:
-                raise self._refusal.with_traceback(None)
-            raise NoDelegation(silent_ms=round((now - self.last_contact_s) * 1000))
-
-    async def obtain(self, ttl_ms: int) -> None:
-        """Announce leases of this length if the present announcement is shorter. Raises LeaseNotCovered or
-        NoDelegation.
-        """
-        self.check()
-        step_ms = next((step_ms for step_ms in self._steps_ms if step_ms >= ttl_ms), LEASE_MS_MAX)
-        self._wanted[step_ms] += 1
-        try:
-            for _ in range(_ANNOUNCED_AT_MOST):
-                if ttl_ms > self._announcement.lease_ms:
-                    await self._announcement.replace(max(+self._wanted))
-        finally:
-            self._wanted[step_ms] -= 1
-            self._grace_ends_at = steady_s() + GRANT_GRACE_S
-        if ttl_ms > self._announcement.lease_ms:
-            reason = "no leader decided it in time"
-            raise LeaseNotCovered(ttl_ms=ttl_ms, cap_ms=self._announcement.lease_ms, reason=reason)
-        self.check()
-
-    def lower_if_due(self) -> None:
-        """Announce the usual length again when no lease of this node needs a longer one, so that a crash of this node
-        causes a shorter quarantine.
-
-        This happens only while the delegation is valid. Once this node is unreachable from the leader, the leader uses
-        the length that was announced at that time.
-        """
-        if steady_s() < self._grace_ends_at:
-            return
-        is_high = self._announcement.is_possible and self._announcement.decided.lease_ms > self._usual_ms
-        is_in_flight = any(self._wanted.values()) or (self._lowering is not None and not self._lowering.done())
-        if is_high and not is_in_flight and self.left_s() > 0 and self._leases.left_ms() <= self._covered_ms():
-            self._lowering = background.finite(self._announcement.replace(self._usual_ms), "announcing shorter leases")
-
-    def _covered_ms(self) -> float:
-        """How long the others wait for leases of the usual length."""
-        return self._usual_ms * DRIFT_FACTOR

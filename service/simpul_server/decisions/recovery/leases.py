@@ -1,4 +1,8 @@
-"""The leases that this node granted and the releases that it saw. Lost holds are restored from them."""
+"""The leases that this node granted and the releases that it saw. Lost holds are restored from them.
+
+`Leases.granted` and `Leases.ended` record each grant and release. After a loss of data, the leader reads `known` of
+every node. The releases count too: Alice may have acquired a lock through one node, and released it through another.
+"""
 
 from collections import OrderedDict, deque
 from collections.abc import Iterable, Iterator
@@ -97,7 +101,9 @@ class _Granted(NamedTuple):
     certain_until: float
     """Until when Redis has not ended the lease, even if its clock is fast."""
     kept_until: float
+    """When the record may be removed."""
     asked_at: float
+    """When the request was sent to Redis."""
     details: HoldDetails
 
 
@@ -122,9 +128,6 @@ class Leases:
         self._trusted = (0, inf)
         """A generation, and the time after which no change of a hold is missing in it."""
 
-    def __len__(self) -> int:
-        return len(self._running)
-
     def granted(
         self,
         lock: bytes,
@@ -143,11 +146,11 @@ class Leases:
         now, running, lease_s = steady_s(), self._running, ttl_ms / 1000 * DRIFT_FACTOR
         ends_at, certain_until, length_ms = sent_at + lease_s, sent_at + ttl_ms / 1000, max(ttl_ms, length_ms)
         if details.exits == UNCOUNTED:
-            self.forget(ends_at)  # two such counts cannot be ordered
+            self.forget(ends_at)  # without that count, the records of two nodes could not be merged
             return
         kept_until = now + lease_s + KEPT_BEYOND_END_S if details.holds or details.first_token else ends_at
         before = running.get((lock, owner))
-        if before is not None:
+        if before is not None:  # a renewal, or a new hold of the same owner
             # Replies may be handled in a different order than Redis sent them.
             if before.token > token:
                 return
@@ -159,22 +162,7 @@ class Leases:
                 if before.details is not PLAIN and before.details.entries > details.entries:
                     details, sent_at = before.details, before.asked_at
         running[lock, owner] = _Granted(token, mode, length_ms, ends_at, certain_until, kept_until, sent_at, details)
-        for _ in range(_SWEPT_AT_ONCE):
-            oldest = next(iter(running), None)
-            if oldest is None:
-                return
-            lease = running[oldest]
-            is_needed = lease.kept_until > now
-            if is_needed and len(running) <= LEASES_REMEMBERED_MAX // 2:
-                return
-            del running[oldest]
-            if is_needed:
-                if len(running) >= LEASES_REMEMBERED_MAX and lease.ttl_ms > LEASE_MS_SHORT:
-                    self.forget(lease.ends_at)
-                else:
-                    running[oldest] = lease  # moved to the back, because shorter leases behind it may have ended
-        if len(running) > LEASES_REMEMBERED_MAX:
-            self.forget(running.pop(next(iter(running))).ends_at)
+        self._sweep(now)
 
     def ended(self, lock: bytes, owner: bytes, token: int, exits: int = ENDED) -> None:
         """Record that Redis has ended the hold with this token, at release number `exits`. A later grant to the same
@@ -185,21 +173,6 @@ class Leases:
             del self._running[lock, owner]
             mode = found.mode if found.token == token else ""
         self._released.append((lock, owner, token, mode, exits, b"", 0))
-
-    def released_once(self, lock: bytes, owner: bytes, token: int, left: HoldDetails) -> None:
-        """Record a release of a re-entrant hold that its owner still has. The exits may belong to entries that no
-        node knows of, so the entries are recorded with them."""
-        if left.exits:  # see UNCOUNTED
-            self._released.append((lock, owner, token, "", left.exits, left.last_release, left.entries))
-
-    def forget(self, end_at: float) -> None:
-        """Record that leases which this node does not track individually run until `end_at`."""
-        self.forgotten_end_at, self.forgot_at = max(self.forgotten_end_at, end_at), steady_s()
-
-    def token_of(self, lock: bytes, owner: bytes) -> int:
-        """The token of the owner's last hold that this node remembers; 0 if there is none."""
-        found = self._running.get((lock, owner))
-        return found.token if found else 0
 
     def known(self) -> Iterator[KnownHold]:
         """All that this node knows now. The remaining times are those of the moment at which each hold is read."""
@@ -221,6 +194,41 @@ class Leases:
                 yield hold
 
         return read()
+
+    def _sweep(self, now: float) -> None:
+        """Removes a few of the oldest records if their leases have ended, and forgets running ones above the limit."""
+        running = self._running
+        for _ in range(_SWEPT_AT_ONCE):
+            oldest = next(iter(running), None)
+            if oldest is None:
+                return
+            lease = running[oldest]
+            is_needed = lease.kept_until > now
+            if is_needed and len(running) <= LEASES_REMEMBERED_MAX // 2:
+                return
+            del running[oldest]
+            if is_needed:
+                if len(running) >= LEASES_REMEMBERED_MAX and lease.ttl_ms > LEASE_MS_SHORT:
+                    self.forget(lease.ends_at)
+                else:
+                    running[oldest] = lease  # moved to the back, because shorter leases behind it may have ended
+        if len(running) > LEASES_REMEMBERED_MAX:
+            self.forget(running.pop(next(iter(running))).ends_at)
+
+    def released_once(self, lock: bytes, owner: bytes, token: int, left: HoldDetails) -> None:
+        """Record a release of a re-entrant hold that its owner still has. The exits may belong to entries that no
+        node knows of, so the entries are recorded with them."""
+        if left.exits:  # see UNCOUNTED
+            self._released.append((lock, owner, token, "", left.exits, left.last_release, left.entries))
+
+    def forget(self, end_at: float) -> None:
+        """Record that leases which this node does not track individually run until `end_at`."""
+        self.forgotten_end_at, self.forgot_at = max(self.forgotten_end_at, end_at), steady_s()
+
+    def token_of(self, lock: bytes, owner: bytes) -> int:
+        """The token of the owner's last hold that this node remembers; 0 if there is none."""
+        found = self._running.get((lock, owner))
+        return found.token if found else 0
 
     def inherit(self, holds: Iterable[KnownHold], known_at: float) -> None:
         """Take over what an earlier process of this node knew at `known_at`."""
@@ -249,9 +257,11 @@ class Leases:
         self._trusted = max(self._trusted, (generation, after), key=lambda entry: (entry[0], -entry[1]))
 
     def is_proven(self, lock: bytes, owner: bytes, generation: int) -> bool:
-        """Whether Redis has the latest state of the owner's hold although a quarantine runs.
+        """Whether the owner's hold is *proven*: Redis has its latest state although a quarantine runs.
 
-        That is so if this node saw the hold after the last moment at which a missing node can have changed it.
+        A missing node may have released Alice's lock and granted it to Bob, before Redis lost both changes. Her
+        restored hold must then not be renewed. So it is proven only if this node saw it after the last moment at which
+        a missing node can have changed it.
         """
         found = self._running.get((lock, owner))
         trusted_in, after = self._trusted
@@ -267,3 +277,6 @@ class Leases:
         """How long the last lease can still run, rounded up; 0 if none runs."""
         end_at = self.end_at()
         return max(0, int((end_at - steady_s()) * 1000) + 1) if end_at else 0
+
+    def __len__(self) -> int:
+        return len(self._running)

@@ -1,25 +1,20 @@
 """Delays each response until the in-sync replicas have everything that the primary had when the script replied.
 
-Redis replicates asynchronously, so a failover could otherwise lose an acknowledged write. The in-sync replicas are
-those that the Raft log names (docs/internals.md#why-a-failover-loses-nothing).
+Redis replicates asynchronously. Suppose that a node acknowledged Alice's lock at once, and the primary died before a
+replica had it. The promoted replica would then grant the same lock to Bob. So a caller of `Barrier.passed` waits for
+the *in-sync replicas*, which the Raft log names.
 
-The barrier works in rounds, on a connection of its own, because WAIT blocks its connection. One round serves all
+The barrier works in *rounds*, on a connection of its own, because WAIT blocks its connection. One round serves all
 callers that arrived before it began:
 
 1. It makes a dummy write, because WAIT waits only for the writes of its own connection.
-2. It reads the primary's replication offset.
+2. It reads the primary's replication offset: the number of bytes that it has sent to its replicas.
 3. It calls WAIT.
 4. It reads the replicas' offsets. Only these decide, because WAIT also counts replicas that are not in sync.
 
-The dummy write also keeps an idle primary that is cut off from its replicas from confirming a read. Once such a primary
-refuses the write, the offsets prove nothing, so no caller passes while an in-sync replica is silent.
-
 A caller joins a round only after its script has replied. Sending the round together with the script would save a round
 trip, but a proxy may run pipelined commands in another order. The offset would then be read before the script's write,
-and a write that no replica has would be acknowledged. tests/cluster/redis/test_reordering_proxy.py has such a proxy.
-
-In a planned failover, the primary becomes a replica while callers wait. They pass if the new primary has taken over its
-data.
+and a write that no replica has would be acknowledged.
 """
 
 import asyncio
@@ -83,7 +78,8 @@ class Copies(NamedTuple):
     """The fewest in-sync replicas with which writes are still acknowledged."""
     is_on_disk: bool = False
     excused: tuple[str, ...] = ()
-    """Those of `replicas` for which renewals of leases do not wait."""
+    """Those of `replicas` that are *excused*: renewals of leases do not wait for them, although other writes do. The
+    leader excuses a silent replica that must stay in the set for long, because every lease would otherwise end."""
 
 
 @dataclass(slots=True)
@@ -111,8 +107,8 @@ class Barrier:
         timeout_s: float,
         rounds_key: bytes = b"",
     ) -> None:
-        """`keys` returns Redis keys in this primary's hash slots, for the dummy write. With a `rounds_key`, that write
-        counts the rounds there."""
+        """`incarnation` identifies the primary's process. `keys` returns Redis keys on it, for the dummy write. With
+        a `rounds_key`, that write counts the rounds there."""
         self._server = server
         self._incarnation = incarnation
         self._keys = keys
@@ -121,17 +117,133 @@ class Barrier:
         self._timeout_s = timeout_s
         self._loop = asyncio.get_running_loop()
         self.copies = Copies()
+        """The log decides this, and `Link.wait_for` sets it."""
         self._callers: list[asyncio.Future[None]] = []
+        """Those that wait for the next round to begin."""
         self._renewals: list[asyncio.Future[None]] = []
         self._batches: deque[_Batch] = deque()
+        """Those whose round has begun, and who are not confirmed yet, oldest first."""
         self._is_stalled = False
+        """Whether a caller has waited in vain. New calls are then refused before they change anything."""
         self._fsync_is_late = False
         """Whether the last round ended without an fsync."""
         self._is_demoted = False
+        """Whether the primary has become a replica."""
         self._close_reason = ""
         self._refused_writes = 0
+        """How many dummy writes in a row Redis has refused."""
         self._multiplexer: Multiplexer | None = None
         self._rounds: asyncio.Task[None] | None = None
+
+    # The plain path
+
+    def passed(self) -> "asyncio.Future[None]":
+        """Wait until all that the primary has done so far is copied. Raises OutcomeUnknown."""
+        if self._close_reason:
+            raise OutcomeUnknown(reason=self._close_reason)
+        future = self._loop.create_future()
+        self._callers.append(future)
+        self._start_rounds()
+        return future
+
+    def _start_rounds(self) -> None:
+        if self._rounds is None:
+            self._rounds = background.finite(self._run(), "waiting for replicas")
+
+    async def _run(self) -> None:
+        previous: Replication | None = None
+        try:
+            while self._callers or self._batches:
+                try:
+                    previous = await self._round(previous)
+                except (DialError, SimpulError, TimeoutError) as error:
+                    log.debug("the barrier got no reply: %s", error)
+                    await asyncio.sleep(RETRY_S)
+                self._time_out_overdue()
+        finally:
+            self._rounds = None
+
+    async def _round(self, previous: Replication | None) -> Replication | None:
+        """Run one round, and release the callers whose writes it confirms.
+
+        If callers are left waiting, this returns the state of the replicas, which the next round gets as `previous`.
+        """
+        if self._callers:
+            self._batches.append(_Batch(self._callers, self._loop.time(), renewals=self._renewals))
+            self._callers, self._renewals = [], []
+        multiplexer, copies = self._multiplexer or await self._connect(), self.copies
+        # If the last round left callers waiting, the same count could make WAIT return at once, in a busy loop.
+        count = len(copies.replicas) if previous is None else self._count_after(previous)
+        write_reply, info_before, wait_reply, *fsync_replies, info_after = await self._exchange(multiplexer, count)
+        offset, after = offset_of(info_before), replication_of(info_after)
+        if offset is None or after is None:
+            self._release_after_planned_failover(info_after, copies)
+            return None
+        self._refused_writes = self._refused_writes + 1 if isinstance(write_reply, hiredis.ReplyError) else 0
+        for batch in reversed(self._batches):
+            if batch.offset != _NOT_READ:
+                break  # an earlier round has read the offset of this batch, and of all older ones
+            batch.offset = offset
+        if self._check_fsync(write_reply, fsync_replies) and not self._is_cut_off(write_reply, after):
+            self._release_confirmed(after)
+        may_not_have_blocked = self._refused_writes or isinstance(wait_reply, hiredis.ReplyError) or fsync_replies
+        if self._batches and may_not_have_blocked:
+            await asyncio.sleep(ROUND_PAUSE_S)
+        return after if self._batches else None
+
+    async def _exchange(self, multiplexer: Multiplexer, count: int) -> list[Any]:
+        """Returns the replies to the commands of a round: a write, INFO, WAIT, WAITAOF if it is needed, and INFO.
+
+        They are sent together. So the primary sends each replica one message, with both the barrier's write and the
+        request to confirm it.
+        """
+        fsync = [_WAIT_FOR_FSYNC] if self.copies.is_on_disk else []
+        sent = multiplexer.send_together([self._write_command(), _INFO, _pack(("WAIT", count, WAIT_MS)), *fsync, _INFO])
+        _, _, wait, *_ = sent
+        try:
+            # A primary that becomes a replica ends WAIT with this error, and closes the connection.
+            if str(await wait).startswith("UNBLOCKED"):
+                self._is_demoted = True
+            if fsync and not sent[-1].done():
+                # Redis 7.2 notices its fsync only at the next event, which takes up to 100 ms on an idle server.
+                multiplexer.send(_PING).cancel()
+            await sent[-1]
+        except BaseException:
+            # Cancelling a future that has already failed keeps the event loop from logging its error.
+            for reply in sent:
+                reply.cancel()
+            raise
+        return [reply.result() for reply in sent]
+
+    def _release_confirmed(self, now: Replication) -> None:
+        replicas = self.copies.replicas
+        if len(replicas) >= self.copies.minimum:
+            self._release_up_to(_confirmed_offset(replicas, now))
+        if self.lets_renewals_pass:
+            offset = _confirmed_offset([address for address in replicas if address not in self.copies.excused], now)
+            for batch in self._batches:
+                if batch.offset <= offset:
+                    _release(batch.renewals)
+
+    def _release_up_to(self, offset: float) -> None:
+        batches = self._batches
+        while batches and batches[0].offset <= offset:
+            _release(batches.popleft().callers)
+            if self._is_stalled:
+                self._is_stalled = False
+                log.info("writes to Redis at %s are confirmed again", self._server().address)
+
+    def _time_out_overdue(self) -> None:
+        """Fail the callers that have waited too long. The last batch stays, so that later rounds see a recovery."""
+        late_s, batches = self._loop.time() - PATIENCE_S, self._batches
+        while batches and batches[0].since_s < late_s:
+            _fail(batches[0].callers, f"Redis executed it, and it did not reach {self._target()} in {PATIENCE_S:g} s")
+            self._stall()
+            if len(batches) == 1:
+                return
+            batches.popleft()
+
+    # The state of the barrier
 
     @property
     def refusal(self) -> SimpulError | None:
@@ -169,24 +281,11 @@ class Barrier:
             with contextlib.suppress(StoreBusy):  # earlier pings are still in flight
                 self._multiplexer.send(_PING).cancel()
 
-    def passed(self) -> "asyncio.Future[None]":
-        """Wait until all that the primary has done so far is copied. Raises OutcomeUnknown."""
-        if self._close_reason:
-            raise OutcomeUnknown(reason=self._close_reason)
-        future = self._loop.create_future()
-        self._callers.append(future)
-        self._start_rounds()
-        return future
-
     def renewal_passed(self) -> "asyncio.Future[None]":
         """Like `passed`, but without waiting for the excused replicas."""
         future = self.passed()
         self._renewals.append(future)
         return future
-
-    def _start_rounds(self) -> None:
-        if self._rounds is None:
-            self._rounds = background.finite(self._run(), "waiting for replicas")
 
     def close(self, reason: str) -> None:
         """Close the barrier after the main connection has ended. A running round may still confirm waiting callers."""
@@ -213,78 +312,28 @@ class Barrier:
         for callers in (self._callers, *(batch.callers for batch in self._batches)):
             _fail(callers, reason)
 
-    async def _run(self) -> None:
-        previous: Replication | None = None
-        try:
-            while self._callers or self._batches:
-                try:
-                    previous = await self._round(previous)
-                except (DialError, SimpulError, TimeoutError) as error:
-                    log.debug("the barrier got no reply: %s", error)
-                    await asyncio.sleep(RETRY_S)
-                self._time_out_overdue()
-        finally:
-            self._rounds = None
+    # Special cases of a round
 
-    async def _round(self, previous: Replication | None) -> Replication | None:
-        """Run one round, and release the callers whose writes it confirms.
+    def _release_after_planned_failover(self, info: Any, copies: Copies) -> None:
+        """In a planned failover, the primary becomes a replica while callers wait. They pass if the new primary has
+        taken over its data. Raises DialError otherwise."""
+        self._is_demoted = isinstance(info, bytes) and replication_of(info) is None
+        if copies.is_on_disk or not has_handed_over(info, self._incarnation.replication_id):
+            raise DialError("the server is no longer a primary")
+        self._release_up_to(inf)
 
-        If callers are left waiting, this returns the state of the replicas, which the next round gets as `previous`.
-        """
-        if self._callers:
-            self._batches.append(_Batch(self._callers, self._loop.time(), renewals=self._renewals))
-            self._callers, self._renewals = [], []
-        multiplexer, copies = self._multiplexer or await self._connect(), self.copies
-        # If the last round left callers waiting, the same count could make WAIT return at once, in a busy loop.
-        count = len(copies.replicas) if previous is None else self._count_after(previous)
-        write_reply, info_before, wait_reply, *fsync_replies, info_after = await self._exchange(multiplexer, count)
-        offset, after = offset_of(info_before), replication_of(info_after)
-        if offset is None or after is None:
-            self._is_demoted = isinstance(info_after, bytes) and after is None
-            if copies.is_on_disk or not has_handed_over(info_after, self._incarnation.replication_id):
-                raise DialError("the server is no longer a primary")
-            self._release_up_to(inf)
-            return None
-        self._refused_writes = self._refused_writes + 1 if isinstance(write_reply, hiredis.ReplyError) else 0
-        for batch in reversed(self._batches):
-            if batch.offset != _NOT_READ:
-                break
-            batch.offset = offset
+    def _check_fsync(self, write_reply: Any, fsync_replies: list[Any]) -> bool:
+        """Returns False if the writes must be on the disk, and this round does not show that they are."""
         needs_fsync = self.copies.is_on_disk  # it may have been switched on since the commands were sent
         self._fsync_is_late = needs_fsync and (not _is_synced(fsync_replies) or "MISCONF" in str(write_reply))
-        lacks_fsync = needs_fsync and (self._refused_writes or self._fsync_is_late)
-        if not lacks_fsync and not self._is_cut_off(write_reply, after):
-            self._release_confirmed(after)
-        if self._batches and (self._refused_writes or isinstance(wait_reply, hiredis.ReplyError) or fsync_replies):
-            await asyncio.sleep(ROUND_PAUSE_S)
-        return after if self._batches else None
-
-    async def _exchange(self, multiplexer: Multiplexer, count: int) -> list[Any]:
-        """Returns the replies to the commands of a round: a write, INFO, WAIT, WAITAOF if it is needed, and INFO.
-
-        They are sent together. So the primary sends each replica one message, with both the barrier's write and the
-        request to confirm it.
-        """
-        fsync = [_WAIT_FOR_FSYNC] if self.copies.is_on_disk else []
-        sent = multiplexer.send_together([self._write_command(), _INFO, _pack(("WAIT", count, WAIT_MS)), *fsync, _INFO])
-        _, _, wait, *_ = sent
-        try:
-            # A primary that becomes a replica ends WAIT with this error, and closes the connection.
-            if str(await wait).startswith("UNBLOCKED"):
-                self._is_demoted = True
-            if fsync and not sent[-1].done():
-                # Redis 7.2 notices its fsync only at the next event, which takes up to 100 ms on an idle server.
-                multiplexer.send(_PING).cancel()
-            await sent[-1]
-        except BaseException:
-            # Cancelling a future that has already failed keeps the event loop from logging its error.
-            for reply in sent:
-                reply.cancel()
-            raise
-        return [reply.result() for reply in sent]
+        return not (needs_fsync and (self._refused_writes or self._fsync_is_late))
 
     def _is_cut_off(self, write_reply: Any, now: Replication) -> bool:
-        """Whether the primary refuses writes for lack of contact, while an in-sync replica may have taken over."""
+        """Whether the primary refuses writes for lack of contact, while an in-sync replica may have taken over.
+
+        The dummy write is what keeps an idle primary that is cut off from confirming a stale read: it raises the offset
+        beyond what the silent replica has confirmed. Once the primary refuses that write, the offsets prove nothing.
+        """
         if not self._refused_writes or not any(error in str(write_reply) for error in _LOST_CONTACT):
             return False
         return any(now.is_silent(address) for address in self.copies.replicas)
@@ -310,34 +359,6 @@ class Barrier:
         if self._rounds_key:
             return _pack(("EVAL", _COUNTING_WRITE, 2, keys[0], self._rounds_key))
         return _pack(("EVAL", _WRITE, 1, keys[self._refused_writes % len(keys)]))
-
-    def _release_confirmed(self, now: Replication) -> None:
-        replicas = self.copies.replicas
-        if len(replicas) >= self.copies.minimum:
-            self._release_up_to(_confirmed_offset(replicas, now))
-        if self.lets_renewals_pass:
-            offset = _confirmed_offset([address for address in replicas if address not in self.copies.excused], now)
-            for batch in self._batches:
-                if batch.offset <= offset:
-                    _release(batch.renewals)
-
-    def _release_up_to(self, offset: float) -> None:
-        batches = self._batches
-        while batches and batches[0].offset <= offset:
-            _release(batches.popleft().callers)
-            if self._is_stalled:
-                self._is_stalled = False
-                log.info("writes to Redis at %s are confirmed again", self._server().address)
-
-    def _time_out_overdue(self) -> None:
-        """Fail the callers that have waited too long. The last batch stays, so that later rounds see a recovery."""
-        late_s, batches = self._loop.time() - PATIENCE_S, self._batches
-        while batches and batches[0].since_s < late_s:
-            _fail(batches[0].callers, f"Redis executed it, and it did not reach {self._target()} in {PATIENCE_S:g} s")
-            self._stall()
-            if len(batches) == 1:
-                return
-            batches.popleft()
 
     def _stall(self) -> None:
         if not self._is_stalled:

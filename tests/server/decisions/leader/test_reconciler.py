@@ -11,7 +11,7 @@ import pytest
 from simpul_server.decisions.generations.control import Disputed, Foreign, ResponseFields
 from simpul_server.decisions.generations.core.records import Records
 from simpul_server.decisions.generations.restoration import Restoration
-from simpul_server.decisions.leader import reconciler
+from simpul_server.decisions.leader import misplaced_leader, reconciler
 from simpul_server.decisions.leader.reconciler import Reconciler
 from simpul_server.decisions.leader.rollout import Rollout
 from simpul_server.decisions.leader.suspensions import Suspensions
@@ -447,7 +447,7 @@ class TestLeaderWithoutRedis:
         for is_reached in (False, True, False):
             lead.redis.is_reached = is_reached
             self.sees(lead, better, "run")
-            await asyncio.sleep(reconciler.WITHOUT_REDIS_S - 0.5)
+            await asyncio.sleep(misplaced_leader.WITHOUT_REDIS_S - 0.5)
         assert lead.member.runner.leads()
 
     async def test_failed_leadership_handover_is_retried_at_intervals(

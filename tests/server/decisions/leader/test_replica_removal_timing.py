@@ -7,8 +7,8 @@ from math import ceil, inf
 
 import pytest
 
-from simpul_server.decisions.leader.in_sync import _Watched
 from simpul_server.decisions.leader.replica_removal import RemovalCheck
+from simpul_server.decisions.leader.replica_watch import ReplicaWatch
 from simpul_server.decisions.replicated.commands import Replica
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.durability.barrier import PATIENCE_S
@@ -46,7 +46,7 @@ async def removal_delay_s(fault_phase: float, ping_phase: float, *, is_split: bo
 
     queries = {"s1": ask_sentinel, "s2": ask_sentinel, "s3": hang}
     prober = SilentProber()
-    watched = _Watched(prober, RemovalCheck(prober, partial(asyncio.sleep, 0, queries), dict, ReplicaContacts()))
+    watched = ReplicaWatch(prober, RemovalCheck(prober, partial(asyncio.sleep, 0, queries), dict, ReplicaContacts()))
     while (now_s := steady_s()) < fault_s + 2 * PATIENCE_S:
         copied = int(min(now_s, last_confirmation_s) * 1000)
         found = Replication(int(now_s * 1000), {REPLICA.address: copied}, {}, frozenset())

@@ -70,13 +70,13 @@ def registered_node(tmp_path: Path) -> Node:
 def left_ms(node: Node, *, is_disk_new: bool = False) -> int:
     """The remaining lease time that a new process assumes."""
     lives, leases = node.start(is_disk_new=is_disk_new)
-    asyncio.run(lives.settle())
+    asyncio.run(lives.take_into_account())
     return leases.left_ms()
 
 
 def test_node_without_a_lease_file_assumes_the_announced_length(registered_node: Node) -> None:
     lives, leases = registered_node.start()
-    asyncio.run(lives.settle())
+    asyncio.run(lives.take_into_account())
     asyncio.run(registered_node.announcement().replace(3_600_000))
     assert leases.left_ms() == pytest.approx(WORST_MS, abs=1), "announcements of this process do not count"
 
@@ -96,7 +96,7 @@ def test_start_catches_up_with_the_log_before_reading_the_announcement(
 
 def test_cleanly_stopped_node_uses_its_lease_file_once(registered_node: Node) -> None:
     lives, _ = registered_node.start(is_disk_new=True)
-    asyncio.run(lives.settle())
+    asyncio.run(lives.take_into_account())
     lives.store()
     assert left_ms(registered_node) == 0
     assert left_ms(registered_node) == pytest.approx(WORST_MS, abs=1), (
@@ -109,7 +109,7 @@ def test_after_a_reboot_stored_leases_count_from_the_new_start(
     registered_node: Node, monkeypatch: pytest.MonkeyPatch, *, is_interrupted: bool
 ) -> None:
     lives, leases = registered_node.start(is_disk_new=True)
-    asyncio.run(lives.settle())
+    asyncio.run(lives.take_into_account())
     leases.forget(steady_s() + 100)
     lives.store()
     monkeypatch.setattr(lease_file, "boot_id", lambda: "another")
@@ -150,7 +150,7 @@ def test_leases_expire_only_under_the_suspension_that_the_leader_saw(registered_
     assert left_ms(registered_node) == pytest.approx(WORST_MS, abs=1)
     decide(ExpireLeases(ME, registered_node.machine.state.suspensions[ME].index))
     lives, leases = registered_node.start()
-    asyncio.run(lives.settle())
+    asyncio.run(lives.take_into_account())
     assert leases.left_ms() == 0
     with pytest.raises(NotCommitted, match="do not count the leader's leases"):
         asyncio.run(lives.adopt_leases(1_000))
@@ -174,7 +174,7 @@ def test_late_shorter_announcement_of_an_earlier_process_is_void(registered_node
         await registered_node.announcement().replace(60_000)
         registered_node.decisions.is_late = False
         lives, _ = registered_node.start()
-        await lives.settle()
+        await lives.take_into_account()
         registered_node.decisions.decide_late()
         return registered_node.announcement().lease_ms
 
@@ -185,7 +185,7 @@ def test_leases_of_a_former_cluster_are_announced_and_outlive_a_crash(registered
     lives, leases = registered_node.start(is_disk_new=True)
     with pytest.raises(NotCommitted):
         asyncio.run(lives.adopt_leases(3_600_000))
-    asyncio.run(lives.settle())
+    asyncio.run(lives.take_into_account())
     asyncio.run(lives.adopt_leases(3_600_000))
     assert leases.left_ms() == pytest.approx(3_600_000 * 1.01 / 0.99, abs=1)
     assert registered_node.announcement().lease_ms == 3_600_000, "so that a silent node counts with them"
@@ -195,15 +195,15 @@ def test_leases_of_a_former_cluster_are_announced_and_outlive_a_crash(registered
     assert left_ms(registered_node) == pytest.approx(3_600_000 * 1.01 / 0.99, abs=1)
 
 
-def test_nothing_is_settled_while_no_leader_decides(registered_node: Node) -> None:
+def test_nothing_is_taken_into_account_while_no_leader_decides(registered_node: Node) -> None:
     async def decide_nothing() -> None:
         registered_node.decisions.is_late = True
         lives, _ = registered_node.start()
         with pytest.raises(NotCommitted, match="which leases this node may grant"):
-            await lives.settle()
+            await lives.take_into_account()
         assert not lives.is_ready
         registered_node.decisions.is_late = False
-        await lives.settle()
+        await lives.take_into_account()
         registered_node.decisions.is_late = True
         with pytest.raises(NotCommitted, match="leases of the former cluster"):
             await lives.adopt_leases(3_600_000)
@@ -215,7 +215,7 @@ def test_unregistered_node_adopts_no_leases(tmp_path: Path) -> None:
     async def adopt() -> None:
         node = Node(tmp_path)
         lives, _ = node.start(is_disk_new=True)
-        await lives.settle()
+        await lives.take_into_account()
         for lease_ms in (1_000, 3_600_000):
             with pytest.raises(NotCommitted):
                 await lives.adopt_leases(lease_ms)

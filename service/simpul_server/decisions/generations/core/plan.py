@@ -1,7 +1,9 @@
 """Decides whether a generation begins, what the leader proposes, and which fence each partition gets.
 
-One loss raises the generation only once: a primary that fails gets its fence later, under the same generation. A
-partition that may lack holds gets the closed fence, and a quarantine unless only the clock has jumped.
+Begin at `next_generation`, and then read `proposal` and `next_fence`. A partition that may lack holds gets the closed
+fence, and a quarantine that lasts as long as any old lease can run. The restoration then shortens it.
+
+One loss raises the generation only once: a primary that fails meanwhile gets its fence later, in the same generation.
 """
 
 from collections.abc import Collection, Iterable
@@ -28,6 +30,7 @@ class NewGeneration(NamedTuple):
     number: int
     cause: Cause
     to_restore: frozenset[Partition] = frozenset()
+    """The partitions whose holds must be restored."""
     adopted_leases_ms: int = 0
     """How long leases can still run that another cluster granted on this data."""
     is_loss_certain: bool = True
@@ -47,27 +50,14 @@ class NewFence(NamedTuple):
     tokens may have been issued in this generation."""
 
 
-# The generation
-
-
-def awaits_first_generation(state: State) -> bool:
-    """The first generation needs every primary at each step, and a later one does not."""
-    return state.generation == 0
-
-
 def next_generation(state: State, records: Records, verdicts: Collection[Verdict]) -> NewGeneration | None:
     """The generation that must begin, if any. Its number is above all that any cluster may have used on this data."""
     found = max([state.highest_generation, *(verdict.highest_generation for verdict in verdicts)])
     to_restore = frozenset(p for verdict in verdicts if verdict.needs_restoration for p in verdict.partitions)
-    adopted = _clusters_to_take_over(state, records)
-    leases_ms = [state.adopted[cluster_id] for cluster_id in adopted]
-    skipped = [_last_skipped(records.other_clusters.get(cluster_id, 0)) for cluster_id in adopted]
-    number = max([found, *skipped]) + 1
-    if number == 1:
-        return NewGeneration(number, FIRST_START)
+    adoption = _adoption(state, records)
+    number = max(found, adoption.last_skipped) + 1
     if awaits_first_generation(state):
-        adopted_leases_ms = max(leases_ms, default=LEASE_COVER_MS_DEFAULT)
-        return NewGeneration(number, Cause(describe_takeover(found)), to_restore, adopted_leases_ms)
+        return _first_generation(number, found, to_restore, adoption)
 
     affected = [verdict for verdict in verdicts if verdict.needs_new_generation]
     if not affected:
@@ -79,25 +69,11 @@ def next_generation(state: State, records: Records, verdicts: Collection[Verdict
         number,
         Cause(describe(affected), is_only_clock_jump=has_clock_jump and not may_lack_holds),
         to_restore,
-        adopted_leases_ms=max(leases_ms, default=0),
+        adopted_leases_ms=max(adoption.leases_ms, default=0),
         is_loss_certain=any(verdict.is_loss_certain for verdict in affected),
         is_intact=is_intact,
         is_planned=is_intact and all(verdict.origin.was_restarted_cleanly for verdict in affected),
     )
-
-
-def _clusters_to_take_over(state: State, records: Records) -> Collection[str]:
-    """The data of an adopted cluster may be lost before it is taken over. Its leases still run."""
-    return state.adopted if awaits_first_generation(state) else records.other_clusters.keys() & state.adopted
-
-
-def _last_skipped(adopted_generation: int) -> int:
-    """Stays well below SKIPPED_TO_MAX, because no cluster could adopt this data again above it."""
-    return min(adopted_generation + SKIPPED_AT_ADOPTION, SKIPPED_TO_MAX - SKIPPED_AT_ADOPTION)
-
-
-def with_unreached_partitions(new: NewGeneration) -> NewGeneration:
-    return new._replace(cause=new.cause._replace(has_unreached_partitions=True))
 
 
 def proposal(
@@ -105,8 +81,7 @@ def proposal(
 ) -> RaiseGeneration:
     primaries = set(map(as_accepted, inspected))
     if not has_inspected_all:
-        # As far as is known, the other primaries keep their data. If another incarnation responds later, that will
-        # be noticed.
+        # A primary of a Redis Cluster that does not respond stays accepted. A later pass notices if it is replaced.
         primaries.update(state.primaries)
     accepted = tuple(sorted(primaries, key=lambda primary: (primary.run_id, primary.replication_id)))
     return RaiseGeneration(
@@ -114,24 +89,9 @@ def proposal(
     )
 
 
-def needs_begin_generation(
-    state: State, new: NewGeneration, in_sync: Collection[InSync], *, all_support_in_sync: bool
-) -> bool:
-    """A cluster that does not need the command BeginGeneration keeps a log that release 0.1.0 can read."""
-    all_support_begin = all_support_in_sync or state.layout >= _LAYOUT_WITH_BEGIN_GENERATION
-    return bool(in_sync or state.in_sync) or (new.is_intact and all_support_begin)
-
-
-# The fences
-
-
-def fences_to_remove(delayed: NewGeneration, records: Records, partitions: Iterable[Partition]) -> list[Partition]:
-    """Those of the partitions that still serve, and could grant a lost lock again until the generation begins."""
-    return [p for p in partitions if p in delayed.to_restore and not records[p].is_outdated]
-
-
 def next_fence(state: State, record: PartitionRecord, old_leases_ms: int) -> NewFence:
-    """The fence for an outdated partition. `old_leases_ms`: how long leases of older generations can still run."""
+    """The fence for a partition that lacks the current one. `old_leases_ms`: how long leases of older generations can
+    still run."""
     # A partition that is being restored for the last generation has not been opened yet.
     is_closed = record.needs_restoration or record.is_closed
     needs_quarantine = is_closed and not _has_only_clock_jumps_since(state.generations, record.found or 0)
@@ -147,3 +107,59 @@ def _has_only_clock_jumps_since(generations: Collection[Generation], number: int
     is_in_history = any(generation.number == number for generation in generations)
     later = [generation for generation in generations if generation.number > number]
     return is_in_history and all(cause_of(generation).is_only_clock_jump for generation in later)
+
+
+def awaits_first_generation(state: State) -> bool:
+    """The first generation needs every primary at each step, and a later one does not."""
+    return state.generation == 0
+
+
+def with_unreached_partitions(new: NewGeneration) -> NewGeneration:
+    return new._replace(cause=new.cause._replace(has_unreached_partitions=True))
+
+
+def needs_begin_generation(
+    state: State, new: NewGeneration, in_sync: Collection[InSync], *, all_support_in_sync: bool
+) -> bool:
+    """A cluster that does not need the command BeginGeneration keeps a log that release 0.1.0 can read."""
+    all_support_begin = all_support_in_sync or state.layout >= _LAYOUT_WITH_BEGIN_GENERATION
+    return bool(in_sync or state.in_sync) or (new.is_intact and all_support_begin)
+
+
+def fences_to_remove(delayed: NewGeneration, records: Records, partitions: Iterable[Partition]) -> list[Partition]:
+    """Those of the partitions that still serve, and could grant a lost lock again until the generation begins."""
+    return [p for p in partitions if p in delayed.to_restore and not records[p].is_outdated]
+
+
+# The first generation, and the data of another cluster
+
+
+class _Adoption(NamedTuple):
+    """What follows from `simpul adopt`. Without it, `leases_ms` is empty, and no generation is skipped."""
+
+    leases_ms: list[int]
+    """For each adopted cluster: how long its leases can still run."""
+    last_skipped: int
+
+
+def _adoption(state: State, records: Records) -> _Adoption:
+    adopted = _clusters_to_take_over(state, records)
+    skipped = (_last_skipped(records.other_clusters.get(cluster_id, 0)) for cluster_id in adopted)
+    return _Adoption([state.adopted[cluster_id] for cluster_id in adopted], max(skipped, default=0))
+
+
+def _first_generation(number: int, found: int, to_restore: frozenset[Partition], adoption: _Adoption) -> NewGeneration:
+    if number == 1:
+        return NewGeneration(number, FIRST_START)
+    adopted_leases_ms = max(adoption.leases_ms, default=LEASE_COVER_MS_DEFAULT)
+    return NewGeneration(number, Cause(describe_takeover(found)), to_restore, adopted_leases_ms)
+
+
+def _clusters_to_take_over(state: State, records: Records) -> Collection[str]:
+    """The data of an adopted cluster may be lost before it is taken over. Its leases still run."""
+    return state.adopted if awaits_first_generation(state) else records.other_clusters.keys() & state.adopted
+
+
+def _last_skipped(adopted_generation: int) -> int:
+    """Stays well below SKIPPED_TO_MAX, because no cluster could adopt this data again above it."""
+    return min(adopted_generation + SKIPPED_AT_ADOPTION, SKIPPED_TO_MAX - SKIPPED_AT_ADOPTION)

@@ -1,4 +1,8 @@
-"""Decides how long a quarantine must last, and what is known about the holds. Times are those of the steady clock."""
+"""Decides how long a quarantine must last, and what is known about the holds. Times are those of the steady clock.
+
+A partition begins with a quarantine as long as any old lease can run. Once its holds are restored, only the leases
+count that were not: those of missing nodes, and those that a node has forgotten. Begin at `shorten_to_ms`.
+"""
 
 from math import ceil, inf
 from typing import NamedTuple
@@ -22,22 +26,6 @@ class Restored(NamedTuple):
     """The last moment at which a hold may have had a change that was not restored."""
 
 
-def quarantined(records: Records, now_s: float) -> frozenset[Partition]:
-    return records.where(lambda record: record.is_quarantined(now_s))
-
-
-def left_s(records: Records, now_s: float) -> float:
-    """How many seconds no lock is granted yet in some partition."""
-    ends = (records[partition].quarantine_ends_at for partition in records.partitions)
-    return max([0.0, *(ends_at - now_s for ends_at in ends if ends_at is not None)])
-
-
-def unrestored_leases_ms(restored: Restored, other_nodes_ms: int, now_s: float) -> int:
-    """How long leases can still run that were not restored. `other_nodes_ms`: those of nodes that did not respond."""
-    forgotten_ms = ceil((restored.forgotten_end_at - now_s) * 1000)
-    return max(forgotten_ms, other_nodes_ms)
-
-
 def shorten_to_ms(record: PartitionRecord, now_s: float, *, old_leases_ms: int, unrestored_ms: int) -> int | None:
     """The length to which a partition's quarantine must be cut; None if it is as short as it can be.
 
@@ -49,8 +37,27 @@ def shorten_to_ms(record: PartitionRecord, now_s: float, *, old_leases_ms: int, 
     return wanted_ms if known_s > 0 and is_worthwhile else None
 
 
+def unrestored_leases_ms(restored: Restored, other_nodes_ms: int, now_s: float) -> int:
+    """How long leases can still run that were not restored. `other_nodes_ms`: those of nodes that did not respond."""
+    forgotten_ms = ceil((restored.forgotten_end_at - now_s) * 1000)
+    return max(forgotten_ms, other_nodes_ms)
+
+
+def quarantined(records: Records, now_s: float) -> frozenset[Partition]:
+    return records.where(lambda record: record.is_quarantined(now_s))
+
+
+def left_s(records: Records, now_s: float) -> float:
+    """How many seconds no lock is granted yet in some partition."""
+    ends = (records[partition].quarantine_ends_at for partition in records.partitions)
+    return max([0.0, *(ends_at - now_s for ends_at in ends if ends_at is not None)])
+
+
 def holds_complete_for_s(records: Records, restored: Restored, now_s: float) -> float | None:
-    """For how long no hold has had a change that Redis lacks; None if that is not known of all partitions."""
+    """For how long no hold has had a change that Redis lacks; None if that is not known of all partitions.
+
+    A node that has seen a hold within this time may renew it despite the quarantine: see `Leases.is_proven`.
+    """
     if restored.last_missed_change_at >= now_s:
         return None
     is_any_unknown = bool(records.where(lambda record: record.quarantine_ends_at is None))

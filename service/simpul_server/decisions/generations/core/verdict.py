@@ -1,7 +1,10 @@
 """Judges the observations of one Redis primary: has it lost data, and must its holds be restored?
 
-An unnecessary generation costs only a moment, but to miss a loss would lead to repeated tokens. So every new process
-needs a generation, and so does a fence that the previous leader did not install, although neither proves a loss.
+Begin at `judge`. It combines where the process comes from (`origin_of`) with what its fences show (`compare_fences`).
+A complete replica that took over is new, but has lost nothing. A Redis that came back empty lacks its fences.
+
+A Redis that has lost a grant would issue the same token again, unless a new generation raises its counters. A needless
+generation costs only a moment. So every new process needs one, even if nothing proves a loss.
 """
 
 from collections.abc import Collection, Mapping
@@ -25,9 +28,11 @@ class Origin(NamedTuple):
     was_complete: bool = False
     """Whether it was a replica that had every acknowledged write."""
     lacks_only_renewals: bool = False
-    """The same, except for renewals of leases. There is no loss to report, but the holds must be restored."""
+    """The same, except that its leases may end too early: it was excused, or its clock is ahead. There is
+    no loss to report, but the holds must be restored."""
     was_added: bool = False
-    """Whether it has joined a Redis Cluster without replacing a primary."""
+    """Whether it has joined a Redis Cluster without replacing a primary. Its holds are restored all the same, because
+    nothing proves that it has not restarted since it got its slots."""
     was_restarted_cleanly: bool = False
     """Whether `simpul up` stopped the accepted process with everything saved, and started this one on its files."""
 
@@ -54,6 +59,7 @@ class Observation(NamedTuple):
     may_be_unreached: bool = False
     """Whether that leader could not reach all partitions."""
     has_token_rollback: bool = False
+    """Whether a token counter has gone back, as when a virtual machine is reset to a snapshot."""
     clock_jump_ms: int | None = None
 
 
@@ -83,8 +89,7 @@ class Verdict(NamedTuple):
 
     @property
     def may_lack_holds(self) -> bool:
-        """Whether it may have lost holds together with its data. This includes an added primary, because nothing
-        proves that it has not restarted since it got its slots."""
+        """Whether it may have lost holds together with its data. Only a complete replica is known to have them."""
         return self.is_loss_certain or self.is_fence_ambiguous or (self.origin.is_new and not self.origin.was_complete)
 
     @property
@@ -104,8 +109,33 @@ class Verdict(NamedTuple):
         return has_kept_data and not self.is_loss_certain and not self.is_fence_ambiguous
 
 
+def judge(observed: Observation) -> Verdict:
+    """A fence that is missing or older is a loss, unless the partition may never have had the current one."""
+    losses = list(observed.fences.regressed)
+    is_unfenced = is_fence_ambiguous = False
+    for partition, finding in observed.fences.unexplained.items():
+        if partition in observed.unchanged:
+            is_unfenced = True
+        elif finding.kind is Found.OLDER and observed.may_be_unreached:
+            is_fence_ambiguous = True
+        else:
+            losses.append(finding)
+    if observed.has_token_rollback:
+        losses.append(Finding(Found.OLDER))  # a counter is below a token that a node has seen
+    return Verdict(
+        observed.address,
+        observed.partitions,
+        observed.origin,
+        highest_generation=observed.fences.highest_generation,
+        losses=tuple(losses),
+        is_unfenced=is_unfenced,
+        is_fence_ambiguous=is_fence_ambiguous,
+        clock_jump_ms=observed.clock_jump_ms,
+    )
+
+
 def origin_of(primary: Incarnation, state: State, *, may_be_added: bool, was_restarted_cleanly: bool) -> Origin:
-    """`may_be_added`: no primary was replaced, and this node has never worked with a primary at this address."""
+    """`may_be_added` is for Redis Cluster: no primary was replaced, and this node has never used this address."""
     if is_accepted_primary(primary, state.primaries):
         return Origin(was_restarted_cleanly=was_restarted_cleanly)
     if state.group is not None:
@@ -118,6 +148,28 @@ def origin_of(primary: Incarnation, state: State, *, may_be_added: bool, was_res
         was_added=may_be_added and primary.has_both_ids,
         was_restarted_cleanly=was_restarted_cleanly,
     )
+
+
+def compare_fences(findings: Mapping[Partition, Finding], records: Records, decided_generation: int) -> Fences:
+    regressed: list[Finding] = []
+    unexplained: dict[Partition, Finding] = {}
+    for partition, finding in findings.items():
+        if not finding.suggests_loss:
+            continue
+        if finding.generation < records[partition].highest_found:
+            regressed.append(finding)
+        elif not _is_expected(finding, records[partition], decided_generation):
+            unexplained[partition] = finding
+    highest = max((finding.generation for finding in findings.values()), default=0)
+    return Fences(highest, tuple(regressed), unexplained)
+
+
+def _is_expected(finding: Finding, record: PartitionRecord, decided_generation: int) -> bool:
+    """Whether the partition was not fenced since this leader raised the generation. Then that generation covers
+    whatever it has lost. After a lost reply, only an older fence proves that; a missing one does not."""
+    if not record.awaits_fence or finding.generation >= decided_generation:
+        return False
+    return record.installation is Installation.PENDING or finding.generation > 0
 
 
 def _origin_in_group(primary: Incarnation, state: State, choice: Choice, *, was_restarted_cleanly: bool) -> Origin:
@@ -145,52 +197,7 @@ def _former_in_sync_set(promoted: Incarnation, state: State) -> list[Replica]:
 
 
 def is_no_primary_replaced(state: State, records: Records, serving_run_ids: frozenset[str]) -> bool:
-    """A failover or a restart takes all partitions from a process. If none has lost them, a new process was added."""
+    """In a Redis Cluster, a failover or a restart takes all partitions from a process. If none has lost them, a new
+    process was added."""
     served_before = records.serving_run_ids or {primary.run_id for primary in state.primaries}
     return served_before <= serving_run_ids
-
-
-def compare_fences(findings: Mapping[Partition, Finding], records: Records, decided_generation: int) -> Fences:
-    regressed: list[Finding] = []
-    unexplained: dict[Partition, Finding] = {}
-    for partition, finding in findings.items():
-        if not finding.suggests_loss:
-            continue
-        if finding.generation < records[partition].highest_found:
-            regressed.append(finding)
-        elif not _is_expected(finding, records[partition], decided_generation):
-            unexplained[partition] = finding
-    highest = max((finding.generation for finding in findings.values()), default=0)
-    return Fences(highest, tuple(regressed), unexplained)
-
-
-def _is_expected(finding: Finding, record: PartitionRecord, decided_generation: int) -> bool:
-    """Whether the partition was not fenced since this leader raised the generation. Then that generation covers
-    whatever it has lost. After a lost reply, only an older fence proves that; a missing one does not."""
-    if not record.awaits_fence or finding.generation >= decided_generation:
-        return False
-    return record.installation is Installation.PENDING or finding.generation > 0
-
-
-def judge(observed: Observation) -> Verdict:
-    losses = list(observed.fences.regressed)
-    is_unfenced = is_fence_ambiguous = False
-    for partition, finding in observed.fences.unexplained.items():
-        if partition in observed.unchanged:
-            is_unfenced = True
-        elif finding.kind is Found.OLDER and observed.may_be_unreached:
-            is_fence_ambiguous = True
-        else:
-            losses.append(finding)
-    if observed.has_token_rollback:
-        losses.append(Finding(Found.OLDER))
-    return Verdict(
-        observed.address,
-        observed.partitions,
-        observed.origin,
-        highest_generation=observed.fences.highest_generation,
-        losses=tuple(losses),
-        is_unfenced=is_unfenced,
-        is_fence_ambiguous=is_fence_ambiguous,
-        clock_jump_ms=observed.clock_jump_ms,
-    )
