@@ -1,4 +1,4 @@
-"""The reading list "Read the core" in docs/internals.md names files and functions that exist."""
+"""The reading lists "Read the core" and "Read the recovery" in docs/internals.md name files and functions that exist."""
 
 import ast
 import re
@@ -10,8 +10,8 @@ from tests.harness.manual_pages import page
 from tests.harness.support import ROOT
 
 FOLDERS = {".py": ROOT / "service" / "simpul_server", ".lua": ROOT / "lua"}
-SECTION = page("docs/internals.md").text.partition("\n## Read the core\n")[2].partition("\n## ")[0]
-CELLS = re.findall(r"^\|.+\| (`.+) \|$", SECTION, re.MULTILINE)
+SECTIONS = "".join(map(page("docs/internals.md").section, ("Read the core", "Read the recovery")))
+CELLS = re.findall(r"^\|.+\| (`.+) \|$", SECTIONS, re.MULTILINE)
 ENTRIES = [entry for cell in CELLS for entry in cell.split(", ")]
 ENTRY = re.compile(r"`(?P<file>[\w/.]+)`(?: \(`(?P<function>\w+)`\))?")
 
@@ -21,8 +21,8 @@ def functions_in(path: Path) -> set[str]:
     return {node.name for node in nodes if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)}
 
 
-def test_core_list_covers_locks_queues_caches_and_raft() -> None:
-    assert {"`lock", "`queue", "`cache", "`raft"} <= {entry.partition("/")[0] for entry in ENTRIES}
+def test_lists_cover_locks_queues_caches_raft_and_the_recovery() -> None:
+    assert {"`lock", "`queue", "`cache", "`raft", "`fence"} <= {entry.partition("/")[0] for entry in ENTRIES}
 
 
 @pytest.mark.parametrize("entry", ENTRIES)
