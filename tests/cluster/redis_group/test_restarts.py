@@ -33,6 +33,7 @@ def test_group_comes_up_after_a_power_cut_once_the_in_sync_servers_are_back(grou
     stale.start()
     replica.start()
     wait_for_text(node, "wrong", f"Bring back {primary.address}.")
+    wait_until(lambda: "Bring back" in node.get("/readyz").json["detail"], "clients to get the leader's reason")
     assert "simpul_failover_blocked 1" in node.get("/metrics").body.decode()
     move_volume_aside(primary)
     primary.start()

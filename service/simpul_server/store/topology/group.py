@@ -53,7 +53,7 @@ class Group:
         if self.notice.owner:
             raise ClusterForeign(address=", ".join(self.url.seeds), cluster_id=self.notice.owner, ours=self._cluster_id)
         if not self._address:
-            raise DialError(self.notice.blocker or "the leader has not chosen a primary yet")
+            raise DialError("the leader has not chosen a primary yet")
         return self.url.server(self._address)
 
     def follow(self, address: str, cluster_id: str) -> None:
