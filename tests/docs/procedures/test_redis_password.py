@@ -1,6 +1,7 @@
 """The manual's change of a password survives a restart, wherever Redis keeps its default user."""
 
 import re
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -8,13 +9,14 @@ import redis
 from redis.backoff import NoBackoff
 from redis.retry import Retry
 
-from simpul_server.cli.host.redis_setup import SERVICE
+from simpul_server.cli.host.redis_setup import SERVICE, Instance
 from tests.docs.procedures.terminal import FLAVOUR, Terminal, block
 from tests.harness.redis.redis_servers import ask, watched
+from tests.harness.redis.replication_group import PATIENT, SETTINGS, UNASSIGNED, ReplicationGroup
 from tests.harness.redis.shipped_redis import NO_TLS_OR_PASSWORD, QUICK_FAILOVER, ConfiguredServer
 from tests.harness.redis.used_redis import used_redis
 from tests.harness.suite.release_tier import cases
-from tests.harness.support import DEADLINE_S, FLAVOURS, wait_until
+from tests.harness.support import DEADLINE_S, FLAVOURS, free_port, require, shared_cluster, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs_server(FLAVOUR)]
 
@@ -199,4 +201,53 @@ def test_password_change_after_a_sentinel_failover_survives_restarts_and_the_nex
         wait_until(site.is_settled, "the sentinels to reconnect")
         fail_over(second, first)
         for server in site.servers:
+            assert accepted_passwords(server, "", old, NEW) == [NEW]
+
+
+def group_server(folder: Path, password: str) -> ConfiguredServer:
+    instance = Instance("127.0.0.1", free_port(), folder)
+    settings = {"bind": instance.host, "port": str(instance.port), "dir": str(folder)}
+    settings |= {"requirepass": password, "masterauth": password}
+    command = [require(FLAVOUR), str(folder / "redis.conf"), *SETTINGS, *UNASSIGNED]
+    return ConfiguredServer(instance, FLAVOUR, settings, command)
+
+
+def test_password_change_in_a_replication_group_survives_a_switch_and_a_restart(
+    tmp_path: Path, terminal: Terminal
+) -> None:
+    """The switch needs the `masterauth` of the running servers, and a restart that of their files."""
+    old = "old-password"
+    (password_file := tmp_path / "password").write_text(old)
+    group = ReplicationGroup([group_server(tmp_path / f"redis{number}", old) for number in range(3)])
+    with ExitStack() as stack:
+        for server in group.servers:
+            stack.callback(server.kill)
+            server.start()
+        url = f"{group.url}?password_file={password_file}"
+        (node,) = stack.enter_context(shared_cluster(tmp_path, url, 1, **PATIENT))
+        first_primary, *_ = group.wait_until_in_sync(node)
+        node.ok("/cache/put", key="before", value=1)
+
+        for commands in (ADD_NEW, SET_MASTERAUTH):
+            for server in group.servers:
+                run_on(server, terminal, commands, old)
+        password_file.write_text(NEW)
+        for server in group.servers:
+            run_on(server, terminal, REMOVE_OLD, old)
+        for server in group.servers:
+            edit_configuration(server, terminal)
+            use_password(server, NEW)
+
+        def all_follow_one_primary() -> bool:
+            links = [server.info().get("master_link_status") for server in group.servers]
+            return links.count("up") == 2 and first_primary.info().get("role") == "slave"
+
+        node.ok("/cluster/fail-over")
+        wait_until(all_follow_one_primary, "the switch")
+        restart(first_primary)
+        wait_until(all_follow_one_primary, "the restarted server to follow")
+
+        wait_until(lambda: node.post("/cache/put", {"key": "after", "value": 2}).status == 200, "a write")
+        assert node.ok("/cache/get", key="before")["value"] == 1
+        for server in group.servers:
             assert accepted_passwords(server, "", old, NEW) == [NEW]
