@@ -16,7 +16,7 @@ x-server: &server
       cd /data
       [ ! -e group/restore-unfinished ] || refuse "A restore has not finished. Repeat docker/compose/restore-redis."
       [ ! -e dump.rdb ] || [ -e appendonlydir ] || [ -e appendonly.aof ] ||
-          refuse "This volume has no append-only file: docs/operate/redis.md#turn-on-the-append-only-file"
+          refuse "This volume has no append-only file: docs/operate/redis-settings.md#turn-on-the-append-only-file"
       if [ ! -L appendonlydir ]; then
           mkdir -p group guard
           echo "This-volume-is-of-a-group.-Add-docker/replicas.yml-to-COMPOSE_FILE" > guard/appendonly.aof.manifest
