@@ -1,4 +1,4 @@
-"""The reading lists "Read the core" and "Read the recovery" in docs/internals.md name files and functions that exist."""
+"""The reading lists of the core and of the recovery in docs/internals.md name files and functions that exist."""
 
 import ast
 import re
