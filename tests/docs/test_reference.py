@@ -288,8 +288,8 @@ def test_every_name_in_backticks_exists(one: Page, known: set[str]) -> None:
     if one.name == "tests/README.md":
         sources = (f"{path} {path.read_text(encoding='utf-8')}" for path in (ROOT / "tests").rglob("*.py"))
         known = known | {word for source in sources for word in re.findall(r"\w+", source)}
-    if one.name == "docs/internals.md":  # test_core_list.py checks the functions that this section names
-        known = known | set(re.findall(r"\(`(\w+)`\)", one.section("Read the core")))
+    if one.name == "docs/internals.md":  # test_core_list.py checks the functions that these sections name
+        known = known | set(re.findall(r"\(`(\w+)`\)", one.section("Read the core") + one.section("Read the recovery")))
     if one.name == "docs/reference/data.md":
         lower -= {word for path in sources_dir().rglob("*.lua") for word in re.findall(r"\w+", path.read_text())}
     assert lower - known == set()
