@@ -1,5 +1,7 @@
 """The leader replaces the primary of a replication group, and nothing is lost."""
 
+import os
+
 import pytest
 
 from tests.cluster.redis_group.status import (
@@ -125,3 +127,25 @@ def test_server_that_is_not_the_groups_is_left_alone(group, node, kind):
     publish(node, "after")
     assert server_states(node)[server.address] == "unused"
     assert server.kept_client().dbsize() == (kind != "started as a primary")
+
+
+@pytest.mark.parametrize("hindrance", ["loads a full copy", "refuses REPLICAOF"])
+def test_leadership_stays_while_no_node_could_promote_a_replica(tmp_path, group, hindrance):
+    with cluster(tmp_path, group.url, **PATIENT) as nodes:
+        primary, replica, stopped = group.wait_until_in_sync(nodes[0])
+        client = replica.kept_client()
+        stopped.kill()
+        publish(nodes[0], "kept")
+        if hindrance == "loads a full copy":
+            primary.kept_client().mset({f"padding:{number}": os.urandom(1024) for number in range(5000)})
+            client.config_set("key-load-delay", 100_000, "loading-process-events-interval-bytes", 1024)
+            primary.kept_client().config_set("repl-backlog-size", 16384)
+            with primary.kept_client().pipeline() as overflow:
+                overflow.client_kill_filter(_type="replica").set("overflow", bytes(1 << 20)).execute()
+            wait_until(lambda: replica.info("persistence")["loading"], "the replica to load")
+        else:
+            client.execute_command("ACL", "SETUSER", "default", "-replicaof")
+            client.client_kill_filter(_type="normal")
+        primary.kill()
+        wait_for_text(nodes[0], "wrong", "Bring back")
+        assert not any("should lead" in node.log.read_text() for node in nodes)

@@ -38,6 +38,7 @@ _QUIET_S = 0.02
 """How long the old primary's stream must rest before it counts as ended."""
 _ROLE_STEPS = 4
 """See core/roles.py."""
+_WITHOUT_CONTACT = (Trigger.SILENT, Trigger.REFUSES)
 
 
 class Failover:
@@ -116,11 +117,14 @@ class Failover:
         """A fault of this node's network looks like a fault of the servers. So unless the primary is certainly gone and
         a successor is at hand, the other nodes are asked, and one that reaches more takes over."""
         if trigger is Trigger.SILENT or choice.best_eligible(self.watch.observed, self._state) is None:
-            reached = await self._peers.survey(self.watch.observed.views)
+            reached = await self._peers.survey()
             await self.watch.refresh()
             if trigger is not self._why_lost(early_by_s=0):
                 return
-            if node := self._node_that_reaches_primary(reached) or self._node_that_reaches_successor(reached):
+            nodes = self._majority_that_reaches_primary(reached) if trigger in _WITHOUT_CONTACT else []
+            if self._member.id in nodes:
+                return  # only its earlier connection has failed
+            if node := nodes[0] if nodes else self._node_that_reaches_successor(reached):
                 await self._peers.hand_over(node, "it reaches more servers")
                 return
         assert self._state.group is not None  # noqa: S101 - it has lost its primary
@@ -134,21 +138,18 @@ class Failover:
         await self._choose(successor, f"the primary {lost.address} {trigger.value}")
         self._silent_run_id = lost.run_id if trigger is Trigger.SILENT else ""
 
-    def _node_that_reaches_primary(self, reached: dict[NodeId, list[str]]) -> NodeId | None:
-        """One of the voters, if most of them reach the primary and this node does not."""
+    def _majority_that_reaches_primary(self, reached: dict[NodeId, list[str]]) -> list[NodeId]:
+        """The voters that reach the primary; empty unless they are a majority."""
         run_id = self._state.group.choice.run_id if self._state.group else ""
-        if run_id in reached[self._member.id] or run_id not in triggers.reached_by_majority(
-            reached, self._peers.voters
-        ):
-            return None
-        return next(node for node, run_ids in reached.items() if run_id in run_ids)
+        nodes = [node for node, run_ids in reached.items() if run_id in run_ids]
+        return nodes if 2 * len(nodes) > self._peers.voters else []
 
     def _node_that_reaches_successor(self, reached: dict[NodeId, list[str]]) -> NodeId | None:
         """A voter that reaches more servers than this node, among them one that may be eligible."""
-        own = {view.run_id for view in self.watch.observed.views}
-        unseen = eligible_run_ids(self._state) - own - {self._state.group.choice.run_id if self._state.group else ""}
+        own = reached[self._member.id]
+        unseen = eligible_run_ids(self._state) - {*own, self._state.group.choice.run_id if self._state.group else ""}
         better = (node for node, run_ids in reached.items() if unseen.intersection(run_ids) and len(run_ids) > len(own))
-        return next((node for node in better if node != self._member.id), None)
+        return next(better, None)
 
     # An impaired primary
 
@@ -168,7 +169,7 @@ class Failover:
         return trigger if steady_s() - self._impaired_since_s >= triggers.IMPAIRED_S else None
 
     async def _replace_impaired_primary(self, trigger: Trigger) -> None:
-        reached = await self._peers.survey(self.watch.observed.views)
+        reached = await self._peers.survey()
         await self.watch.refresh()
         if trigger is not self._why_impaired_for_long():
             return

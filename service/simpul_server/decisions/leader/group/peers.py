@@ -3,7 +3,6 @@
 import asyncio
 import logging
 from collections import Counter
-from collections.abc import Collection
 from contextlib import suppress
 
 import msgspec
@@ -67,10 +66,17 @@ class Peers:
 
     # The servers that they reach
 
-    async def survey(self, own_views: Collection[ServerView]) -> dict[NodeId, list[str]]:
-        """The run ids of the servers that each voter reaches. A voter that does not respond is left out."""
+    async def survey(self) -> dict[NodeId, list[str]]:
+        """The run ids of the servers that each voter reaches. A voter that does not respond is left out.
+
+        The leader asks the servers in the same way as the others. Its own views lack a server that is loading or
+        refuses a command, so by those every leader would find that another node reaches more.
+        """
         member = self._member
-        reached = {member.id: [view.run_id for view in own_views]}
+        reached: dict[NodeId, list[str]] = {}
+
+        async def ask_servers() -> None:
+            reached[member.id] = await self._reached_run_ids()
 
         async def ask(node: NodeId) -> None:
             with suppress(TimeoutError):
@@ -79,13 +85,16 @@ class Peers:
                     if response is not None and not response.refusal:
                         reached[node] = msgspec.msgpack.decode(response.body, type=list[str])
 
-        await asyncio.gather(*(ask(node) for node in member.members.voters if node != member.id))
+        await asyncio.gather(ask_servers(), *(ask(node) for node in member.members.voters if node != member.id))
         return reached
 
     async def handle_survey(self, _: NodeId, __: bytes) -> bytes:
         """Responds to the leader's `survey`."""
+        return msgspec.msgpack.encode(await self._reached_run_ids())
+
+    async def _reached_run_ids(self) -> list[str]:
         results = (await self._group.survey(SURVEY_S)).values()
-        return msgspec.msgpack.encode([view.run_id for view in results if isinstance(view, ServerView)])
+        return [view.run_id for view in results if isinstance(view, ServerView)]
 
     async def hand_over(self, node: NodeId, because: str) -> None:
         log.warning("Redis group: %s should lead, because %s", self._member.name_of(node), because)
