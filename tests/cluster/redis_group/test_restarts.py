@@ -12,7 +12,7 @@ from tests.cluster.redis_group.status import (
     wait_for_text,
     wait_until_on_disk,
 )
-from tests.harness.redis.replication_group import PATIENT
+from tests.harness.redis.replication_group import PATIENT, GroupMember
 from tests.harness.support import founders, wait_until
 
 
@@ -119,3 +119,25 @@ def test_new_nodes_change_no_role_until_they_adopt_the_cluster_that_owns_the_gro
         assert group.wait_until_in_sync(successor)[0] is primary
     finally:
         successor.stop()
+
+
+def test_replica_outside_the_group_does_not_let_a_stale_server_win(group, node, tmp_path):
+    outsider = GroupMember(tmp_path / "outsider")
+    primary, replica, _ = group.wait_until_in_sync(node)
+    outsider.start_option = ("--replicaof", "127.0.0.1", str(primary.port))
+    outsider.start()
+    try:
+        wait_for_text(node, "redis", outsider.address)
+        replica.kill()
+        replica.start()  # it joins the set after the outsider, so both are complete once it is in sync
+        primary, replica, stale = with_stale_server(group, node)
+        cut_power([primary, replica])
+        volume = move_volume_aside(primary)
+        move_volume_aside(replica)
+        for server in (stale, primary, replica):
+            server.start()
+        wait_for_text(node, "wrong", "came back without the acknowledged writes")
+        restore_volume(primary, volume)
+        assert message_ids(node) == ["first", "second"]
+    finally:
+        outsider.kill()

@@ -4,7 +4,6 @@ from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
 from simpul_server.decisions.leader.group.core.eligibility import (
-    eligible_run_ids,
     has_own_data,
     is_eligible,
     is_log_outdated,
@@ -170,9 +169,13 @@ def _formerly_eligible(observed: Observation, state: State) -> set[str]:
         return set()
     if is_log_outdated(observed.views, state) or any(is_eligible(view, state) for view in observed.views):
         return set()
-    replicas = (replica for in_sync in state.in_sync for replica in in_sync.replicas if replica.is_complete)
-    addresses = {state.group.choice.address, *(replica.address for replica in replicas)}
+    addresses = {state.group.choice.address, *_complete_addresses(state)}
     return addresses if addresses.issubset(observed.addresses) else set()
+
+
+def _complete_addresses(state: State) -> set[str]:
+    """The addresses that the complete replicas announce."""
+    return {replica.address for in_sync in state.in_sync for replica in in_sync.replicas if replica.is_complete}
 
 
 def _require_kept_data(observed: Observation, state: State, former: set[str], current: set[str]) -> None:
@@ -184,7 +187,8 @@ def _require_kept_data(observed: Observation, state: State, former: set[str], cu
     assert state.group is not None  # noqa: S101 - otherwise it is the first start
     choice, candidates = state.group.choice, former or set(observed.addresses)
     own = {view.address: view for view in observed.views if has_own_data(view, state)}
-    eligible_count = min(len(former) or len(eligible_run_ids(state)), len(candidates))
+    # A complete replica at another address may be no server of the group, such as one that serves backups.
+    eligible_count = min(1 + len(_complete_addresses(state) & candidates), len(candidates))
     is_one_current = len(candidates - current) < eligible_count
     least_generation = choice.progress[0] if state.is_promoting else state.generation
     has_chosen_kept_data = choice.address in own and own[choice.address].progress.generation >= least_generation
