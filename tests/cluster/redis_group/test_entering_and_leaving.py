@@ -115,3 +115,18 @@ def test_0_17_0_refuses_the_folder_of_a_cluster_that_has_used_a_group(tmp_path, 
     Release(COMMITS["0.17.0"], tmp_path).install(node).spawn()
     assert ended(node) != 0
     assert "it has log version 7, and this release reads up to 6" in node.log.read_text()
+
+
+def test_refused_first_choice_lists_the_running_primary_as_overwritten(tmp_path, group):
+    primary, replica, absent = group.servers
+    absent.kill()
+    primary.kept_client().replicaof("NO", "ONE")
+    replica.kept_client().replicaof("127.0.0.1", primary.port)
+    with cluster(tmp_path, primary.url, 1, **PATIENT) as (node,):
+        wait_for_text(node, "redis", f"'in_sync': ['{replica.address}']")
+        restart_with([node], group.url)
+        wait_for_text(node, "wrong", f"Start {absent.address}")
+        refusal = node.post("/cluster/fail-over", {"address": replica.address}).json
+        node.ok("/cluster/fail-over", address=replica.address, accept_loss=True)
+        wait_until(lambda: primary.info().get("master_port") == replica.port, "the old primary to follow")
+        assert refusal["overwritten"] == f"{primary.address}, {absent.address}"

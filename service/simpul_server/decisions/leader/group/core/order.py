@@ -4,7 +4,7 @@ from copy import copy
 
 from simpul_server.decisions.leader.group.core import choice
 from simpul_server.decisions.leader.group.core.choice import NoChoice, Observation, OwnedByAnother
-from simpul_server.decisions.leader.group.core.eligibility import is_owned_by_another, is_self_appointed
+from simpul_server.decisions.leader.group.core.eligibility import is_owned_by_another
 from simpul_server.decisions.leader.group.core.roles import chosen_view, why_kept
 from simpul_server.decisions.replicated.commands import ChoosePrimary, Place
 from simpul_server.decisions.replicated.rules.group import choose_primary
@@ -61,16 +61,14 @@ def _loses_nothing(view: ServerView, observed: Observation, state: State) -> boo
 
 
 def _overwritten(primary: ServerView, observed: Observation, state: State, command: ChoosePrimary) -> list[str]:
-    """The servers that will lose their data. A silent one may, when it returns."""
+    """The servers that will lose their data. A silent one may, when it returns. A primary that the log has not
+    chosen does once it is unassigned, by the failover itself or by the restart that the status advises."""
     after = copy(state)
     choose_primary(after, command, Place(state.in_sync_index + 1, 0))
     spared = {
         view.address
         for view in observed.views
-        if view.run_id == primary.run_id
-        or not view.has_keys
-        or why_kept(view, primary, after)
-        or is_self_appointed(view, after)
+        if view.run_id == primary.run_id or not view.has_keys or why_kept(view, primary, after)
     }
     return [address for address in observed.addresses if address not in spared]
 
