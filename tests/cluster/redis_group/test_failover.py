@@ -6,6 +6,7 @@ import pytest
 
 from tests.cluster.redis_group.status import (
     acquire,
+    cut_power,
     message_ids,
     move_volume_aside,
     publish,
@@ -149,3 +150,14 @@ def test_leadership_stays_while_no_node_could_promote_a_replica(tmp_path, group,
         primary.kill()
         wait_for_text(nodes[0], "wrong", "Bring back")
         assert not any("should lead" in node.log.read_text() for node in nodes)
+
+
+def test_choosing_a_promoted_replica_again_counts_as_no_loss(group, node):
+    primary, replica, other = group.wait_until_in_sync(node)
+    cut_power([primary, other])
+    node.ok("/cluster/fail-over", address=replica.address)
+    wait_until(lambda: replica.info()["role"] == "master", "the promotion")
+    node.ok("/cluster/fail-over", address=replica.address)
+    other.start()
+    publish(node, "after")
+    assert node.get("/cluster").json["data_losses"] == []

@@ -174,7 +174,8 @@ def _is_expected(finding: Finding, record: PartitionRecord, decided_generation: 
 
 def _origin_in_group(primary: Incarnation, state: State, choice: Choice, *, was_restarted_cleanly: bool) -> Origin:
     """The choice says what the process had. It may be the old primary, or have followed one whose promotion failed."""
-    is_chosen = (primary.run_id, primary.earlier_replication_id) == (choice.run_id, choice.replication_id)
+    replication_ids = (primary.earlier_replication_id, primary.replication_id)  # the latter if it was promoted before
+    is_chosen = primary.run_id == choice.run_id and choice.replication_id in replication_ids
     members = [replica for in_sync in state.in_sync for replica in in_sync.replicas if replica.run_id == primary.run_id]
     is_complete = is_chosen and choice.is_complete
     ends_leases_early = any(replica.is_clock_ahead for replica in members)
