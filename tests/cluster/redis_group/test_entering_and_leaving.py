@@ -5,7 +5,7 @@ from contextlib import ExitStack
 from tests.cluster.redis_group.status import acquire, message_ids, publish, require_held, wait_for_text
 from tests.harness.nodes.raft_cluster import ended, leader_of, others
 from tests.harness.nodes.releases import COMMITS, Release
-from tests.harness.redis.replication_group import PATIENT
+from tests.harness.redis.replication_group import PATIENT, server_states
 from tests.harness.support import ROOT, cluster, founders, running, wait_until, wait_until_serving
 
 
@@ -130,3 +130,13 @@ def test_refused_first_choice_lists_the_running_primary_as_overwritten(tmp_path,
         node.ok("/cluster/fail-over", address=replica.address, accept_loss=True)
         wait_until(lambda: primary.info().get("master_port") == replica.port, "the old primary to follow")
         assert refusal["overwritten"] == f"{primary.address}, {absent.address}"
+
+
+def test_replica_whose_primary_is_spelled_with_capitals_counts_as_in_sync(tmp_path, group):
+    primary, *replicas = group.servers
+    primary.kept_client().replicaof("NO", "ONE")
+    for replica in replicas:
+        replica.kept_client().replicaof("LocalHost", primary.port)
+        wait_until(lambda replica=replica: replica.info()["master_link_status"] == "up", "its copy")
+    with cluster(tmp_path, group.url.replace("127.0.0.1", "LocalHost"), 1, **PATIENT) as (node,):
+        wait_until(lambda: sorted(server_states(node).values()) == ["in_sync", "in_sync", "primary"], "both replicas")

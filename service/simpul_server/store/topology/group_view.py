@@ -47,7 +47,7 @@ class ServerView(NamedTuple):
     address: str
     run_id: str
     follows: str
-    """The address that it replicates; empty if it is a primary."""
+    """The address that it replicates, in lower case as in `RedisUrl.seeds`; empty if it is a primary."""
     replication_id: str
     earlier_replication_id: str = ""
     """The id of the stream that the current one continues, if there is one."""
@@ -113,7 +113,7 @@ def view_of(
     return ServerView(
         address,
         info["run_id"],
-        follows=join(info["master_host"], info["master_port"]) if info["role"] != "master" else "",
+        follows=join(info["master_host"].lower(), info["master_port"]) if info["role"] != "master" else "",
         replication_id=info["master_replid"],
         earlier_replication_id=info["master_replid2"] if info["master_replid2"] != _NO_ID else "",
         offset=int(info["master_repl_offset"]),
