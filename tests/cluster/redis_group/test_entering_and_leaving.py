@@ -5,7 +5,7 @@ from contextlib import ExitStack
 from tests.cluster.redis_group.status import acquire, message_ids, publish, require_held, wait_for_text
 from tests.harness.nodes.raft_cluster import ended, leader_of, others
 from tests.harness.nodes.releases import COMMITS, Release
-from tests.harness.redis.replication_group import PATIENT, server_states
+from tests.harness.redis.replication_group import PATIENT, GroupMember, server_states
 from tests.harness.support import ROOT, cluster, founders, running, wait_until, wait_until_serving
 
 
@@ -130,6 +130,29 @@ def test_refused_first_choice_lists_the_running_primary_as_overwritten(tmp_path,
         node.ok("/cluster/fail-over", address=replica.address, accept_loss=True)
         wait_until(lambda: primary.info().get("master_port") == replica.port, "the old primary to follow")
         assert refusal["overwritten"] == f"{primary.address}, {absent.address}"
+
+
+def test_leader_takes_in_no_server_that_only_its_own_url_names(tmp_path, group):
+    stranger = GroupMember(tmp_path / "stranger")
+    with cluster(tmp_path, group.url, **PATIENT) as nodes, ExitStack() as cleanup:
+        cleanup.callback(stranger.kill)
+        stranger.start()
+        primary, *_ = group.wait_until_in_sync(nodes[0])
+        wrong, right, third = nodes
+        third.stop()  # so no URL has a majority
+        wrong.stop()
+        right.env["SIMPUL_ELECTION_MS"] = "60000"
+        restart_with([right], group.url)
+        wrong.env["REDIS_URL"] = f"{group.url},{stranger.address}"
+        wrong.start()
+        publish(wrong, "before")
+        primary.kill()
+        publish(wrong, "after")
+        assert stranger.info()["master_port"] == 0
+
+        third.env["REDIS_URL"] = wrong.env["REDIS_URL"]
+        third.start(ready=False)
+        wait_until(lambda: stranger.info()["master_link_status"] == "up", "a copy once most nodes name the server")
 
 
 def test_replica_whose_primary_is_spelled_with_capitals_counts_as_in_sync(tmp_path, group):

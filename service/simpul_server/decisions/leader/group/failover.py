@@ -15,7 +15,7 @@ from math import inf
 
 from simpul_server.decisions.leader.group.core import choice, roles, triggers
 from simpul_server.decisions.leader.group.core.choice import NoChoice, OwnedByAnother
-from simpul_server.decisions.leader.group.core.eligibility import eligible_run_ids
+from simpul_server.decisions.leader.group.core.eligibility import eligible_run_ids, has_own_data
 from simpul_server.decisions.leader.group.core.triggers import Trigger
 from simpul_server.decisions.leader.group.peers import SURVEY_S, Peers
 from simpul_server.decisions.leader.group.watch import Watch
@@ -211,7 +211,7 @@ class Failover:
         """Takes the steps of `roles.next_changes`, as far as the servers respond."""
         await self._let_old_primary_drain()
         for _ in range(_ROLE_STEPS):
-            changes = roles.next_changes(self.watch.observed.views, self._state)
+            changes = roles.next_changes(self._views_of_members(), self._state)
             if not changes or not self._is_in_term():
                 return
             await self.watch.change_roles(changes)
@@ -219,6 +219,12 @@ class Failover:
                 await self._let_chosen_catch_up()
             else:
                 self._group.follow_again()
+
+    def _views_of_members(self) -> list[ServerView]:
+        """While a node is missing, the leader may not know that its own REDIS_URL is wrong. So it gives no role to a
+        new server on which the nodes disagree."""
+        views = self.watch.observed.views
+        return [view for view in views if has_own_data(view, self._state) or not self._peers.is_disputed(view.address)]
 
     async def _let_old_primary_drain(self) -> None:
         """Nodes write to the old primary until they learn of the choice. A demoted server drops what it has not sent

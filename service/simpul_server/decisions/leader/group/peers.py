@@ -64,6 +64,12 @@ class Peers:
                 return node
         return None
 
+    def is_disputed(self, address: str) -> bool:
+        """Whether the group of a live voter lacks this server, and no majority names it."""
+        groups = [self._node_statuses.latest[node].report.group for node in self._live_voters()]
+        is_omitted = any(group and address not in group for group in groups)
+        return is_omitted and 2 * sum(address in group for group in groups) <= self.voters
+
     # The servers that they reach
 
     async def survey(self) -> dict[NodeId, list[str]]:
