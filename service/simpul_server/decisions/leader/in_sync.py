@@ -8,6 +8,9 @@ then, it has every acknowledged write. Then it is *complete*, and a failover to 
 
 A member that lags or disconnects leaves, so that writes can go on. But it may be silent because Sentinel is promoting
 it, and the writes that the old primary then acknowledged without it would be lost. So `RemovalCheck` is asked first.
+
+A `Link` is this node's connection to a primary, and an `Incarnation` is the identity of that primary. It has two ids
+of Redis: the *run id* changes with each start of the process, and the *replication id* names its stream of writes.
 """
 
 import asyncio
@@ -58,7 +61,7 @@ class _Members(NamedTuple):
     blocked_reason: str
     """Why some of them stay although they confirm no writes; empty if none does."""
     probes: dict[str, Probe]
-    """Of the replicas that keep up, by address."""
+    """For the address of each replica that keeps up: what a direct connection to it has shown, such as its run id."""
 
 
 class InSyncControl:
@@ -81,7 +84,7 @@ class InSyncControl:
         self._policy = policy
         self._electors = electors
         self._node_statuses = node_statuses
-        self._members = members
+        self._raft_members = members
         self._watched: dict[Incarnation, ReplicaWatch] = {}
 
     async def reconcile(self) -> None:
@@ -96,10 +99,11 @@ class InSyncControl:
         if not self.is_supported_by_all:
             return
         # Most servers have no replicas, as each link sees once a second. They are not queried.
+        requires_replicas = self._minimum(min_replicas_to_write=0) > 0
         queried = [
             link
             for link, primary in connected.items()
-            if self._minimum(0) or state.in_sync_of(primary.run_id) or _has_replicas(link)
+            if requires_replicas or state.in_sync_of(primary.run_id) or _has_replicas(link)
         ]
         sets = await self._next_sets(connected, [primary.run_id for primary in state.primaries], queried)
         if sets != before:
@@ -124,7 +128,8 @@ class InSyncControl:
 
     async def _next_set(self, link: Link, primary: Incarnation, before: InSync | None) -> InSync | None:
         """None if responses do not wait for replicas, by this node's setting or because Redis lacks what that needs."""
-        offers, watched = link.offers, self._watched[primary]
+        offers, watched = link.offers, self._watched[primary]  # `offers` are the server's features and settings
+        # A provider may block WAIT, or hide an id, without which a promoted replica could not be recognized.
         if not (self._policy.waits and primary.has_both_ids and offers and offers.allows("WAIT")):
             return None
         info, configured = await link.execute_all([("INFO", "replication"), ("CONFIG", "GET", "min-replicas-to-write")])
@@ -136,8 +141,8 @@ class InSyncControl:
         replication_id = current.info.get("master_replid", "")
         members = before.replicas if before else ()
         if before is not None and before.replication_id != replication_id:
-            # The primary has begun another stream. Responses still wait for these addresses, but each
-            # replica must be verified and become complete again.
+            # The primary has begun another stream. Responses still wait for these addresses, but each replica must be
+            # probed and become complete again. An empty run id marks a member that is not verified.
             members = tuple(Replica(replica.address, run_id="") for replica in members)
         replicas, blocked_reason, probes = await self._next_members(
             watched, replication, members, replication_id, minimum
@@ -147,7 +152,7 @@ class InSyncControl:
             staying = {replica.address for replica in replicas}
             replicas += [replica for replica in members if replica.address not in staying]
         replicas.sort(key=lambda replica: replica.address)
-        backups = backup_run_ids(before, probes.values(), replicas) if self._primaries.has_one_address else ()
+        backups = self._backups_behind_one_address(before, probes.values(), replicas)
         in_sync = InSync(primary.run_id, replication_id, tuple(replicas), minimum, blocked_reason, backups)
         return _with_complete(in_sync, self._caught_up(watched, replication, members))
 
@@ -159,9 +164,13 @@ class InSyncControl:
         replication_id: str,
         minimum: int,
     ) -> _Members:
-        """The replicas that keep up, and the members that do not but must stay."""
+        """The replicas that keep up, and the members that do not but must stay.
+
+        An *obstacle* is a reason why a member must stay. A *backup* is a replica with `replica-priority 0`, which no
+        automatic failover promotes. It joins only if the minimum needs it.
+        """
         now = steady_s()
-        due = watched.due_offset(now, replication.offset)
+        due = watched.due_offset(now, replication.offset)  # the primary's offset of a moment ago
         by_address = {member.address: member for member in members}
         keeping_up = [
             address
@@ -186,7 +195,8 @@ class InSyncControl:
     def _caught_up(self, watched: ReplicaWatch, replication: Replication, members: Iterable[Replica]) -> list[Replica]:
         """The members that have everything that the primary had when the last node began to wait for them.
 
-        This takes passes: one sees that all nodes wait, and the next records the offset that a member must reach.
+        This takes at least two calls. The first sees that all nodes have applied the current set, and the next records
+        the offset that a member must reach.
         """
         state = self._machine.state
         if watched.applied_index != state.in_sync_index:
@@ -214,7 +224,15 @@ class InSyncControl:
         reached = {incarnation.run_id for incarnation in connected.values()}
         return tuple(_with_complete(new, new.replicas) if new.primary in reached else new for new in sets)
 
+    def _backups_behind_one_address(
+        self, before: InSync | None, probes: Iterable[Probe], replicas: Iterable[Replica]
+    ) -> tuple[str, ...]:
+        """If REDIS_URL is one address that moves between servers, the log remembers the backups' run ids. A backup
+        that was detached would otherwise look like a promoted replica."""
+        return backup_run_ids(before, probes, replicas) if self._primaries.has_one_address else ()
+
     def _minimum(self, min_replicas_to_write: int) -> int:
+        """The fewest members with which writes are accepted, given that setting of Redis."""
         if self._policy.minimum is not None:
             return self._policy.minimum
         group = self._primaries.group
@@ -222,12 +240,12 @@ class InSyncControl:
 
     @property
     def is_supported_by_all(self) -> bool:
-        """Whether every node can read these decisions. A node of an earlier release would exit. A founder that has
-        never run does not count."""
+        """Whether every node can read these decisions. A node of an earlier release would exit. A member of the
+        Raft cluster that has never run does not count."""
         state, latest = self._machine.state, self._node_statuses.latest
         return bool(state.in_sync_index) or all(
             latest[node].report.log_version >= SINCE[KeepInSync] if node in latest else node not in state.nodes
-            for node in self._members()
+            for node in self._raft_members()
         )
 
     def _watch(self, link: Link, primary: Incarnation) -> ReplicaWatch:
@@ -240,15 +258,17 @@ class InSyncControl:
 
 def _probed(address: str, probe: Probe, member: Replica | None, *, is_group: bool) -> Replica:
     """A replica that keeps up. It stays the `member` that it was, unless the probe has found another process."""
+    # A replica whose clock is ahead would end leases early, so its probe has no run id, and it is never complete. A
+    # group must be able to promote it all the same, and restores the holds afterwards.
     run_id = probe.run_id or (probe.run_id_if_clock_ahead if is_group else "")
     is_clock_ahead = bool(run_id) and probe.problem is Problem.CLOCK_AHEAD
     if member is None or member.is_excused:
         return Replica(address, run_id, is_clock_ahead=is_clock_ahead)
     if probe.problem is Problem.UNREACHABLE:
         return member
-    return msgspec.structs.replace(
-        member if member.run_id == run_id else Replica(address, run_id), is_clock_ahead=is_clock_ahead
-    )
+    if member.run_id != run_id:
+        return Replica(address, run_id, is_clock_ahead=is_clock_ahead)
+    return msgspec.structs.replace(member, is_clock_ahead=is_clock_ahead)
 
 
 def _kept_members(obstacles: Mapping[Replica, Obstacle], *, may_excuse: bool) -> list[Replica]:

@@ -80,6 +80,7 @@ class Delegation:
         try:
             for _ in range(_ANNOUNCED_AT_MOST):
                 if ttl_ms > self._announcement.lease_ms:
+                    # One announcement must serve all waiting requests, because each replaces the one before.
                     longest_ms = max(length_ms for length_ms, requests in self._wanted.items() if requests)
                     await self._announcement.replace(longest_ms)
         finally:
@@ -106,18 +107,19 @@ class Delegation:
         """Announce the usual length again when no lease of this node needs a longer one, so that the leader need
         not wait as long if this node crashes.
 
-        This happens only while the delegation is valid. Once this node is unreachable from the leader, the leader uses
-        the length that was announced at that time.
+        This happens only while the delegation is valid. Without one, the node normally has no contact with the leader,
+        and could not change its announcement anyway.
         """
         if steady_s() < self._grace_ends_at:
             return
-        is_high = self._announcement.is_possible and self._announcement.decided.lease_ms > self._usual_ms
+        is_registered = self._announcement.is_possible
+        is_high = is_registered and self._announcement.decided.lease_ms > self._usual_ms
         is_in_flight = any(self._wanted.values()) or (self._lowering is not None and not self._lowering.done())
         if is_high and not is_in_flight and self.left_s() > 0 and self._leases.left_ms() <= self._covered_ms():
             self._lowering = background.finite(self._announcement.replace(self._usual_ms), "announcing shorter leases")
 
     def _covered_ms(self) -> float:
-        """How long the others wait for leases of the usual length."""
+        """How long a leader waits for a lease of the usual length, including the allowance for clock drift."""
         return self._usual_ms * DRIFT_FACTOR
 
     # The start of the node, and its removal

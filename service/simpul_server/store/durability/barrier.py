@@ -59,9 +59,13 @@ _INFO = _pack(("INFO", "replication"))
 _PING = _pack(("PING",))
 _WAIT_FOR_FSYNC = _pack(("WAITAOF", 1, 0, FSYNC_WAIT_MS))
 _WRITE = "redis.call('DEL', KEYS[1]) redis.call('SET', KEYS[1], '') return redis.call('DEL', KEYS[1])"
-"""The dummy write, which leaves no Redis key behind. It begins with DEL, because a full Redis then lets it continue."""
+"""The dummy write, which leaves no Redis key behind. A full Redis refuses a script only if its first write needs
+memory, so this one begins with DEL."""
 _COUNTING_WRITE = "redis.call('DEL', KEYS[1]) return redis.call('INCR', KEYS[2])"
-"""The dummy write in a replication group. After a restart, the copy with the most rounds has the most writes."""
+"""The dummy write in a *replication group*, where the Raft leader replaces a failed primary itself, without Sentinel.
+
+It counts the rounds in the data. If all servers restart, the one with the highest count has the most writes.
+"""
 _LOST_CONTACT = ("NOREPLICAS", "CLUSTERDOWN", "cluster is down")
 """Texts in the errors of a primary that has lost contact with its replicas or its cluster.
 
@@ -78,8 +82,11 @@ class Copies(NamedTuple):
     """The fewest in-sync replicas with which writes are still acknowledged."""
     is_on_disk: bool = False
     excused: tuple[str, ...] = ()
-    """Those of `replicas` that are *excused*: renewals of leases do not wait for them, although other writes do. The
-    leader excuses a silent replica that must stay in the set for long, because every lease would otherwise end."""
+    """Those of `replicas` that are *excused*: renewals of leases do not wait for them, although other writes do.
+
+    A silent replica stays in the set while Sentinel may be promoting it, and no write passes meanwhile. If that lasts
+    long, every lease would end for lack of a renewal. So the leader then excuses that replica.
+    """
 
 
 @dataclass(slots=True)
@@ -133,6 +140,7 @@ class Barrier:
         self._refused_writes = 0
         """How many dummy writes in a row Redis has refused."""
         self._multiplexer: Multiplexer | None = None
+        """The barrier's own connection, if it is open."""
         self._rounds: asyncio.Task[None] | None = None
 
     # The plain path
@@ -176,16 +184,14 @@ class Barrier:
         count = len(copies.replicas) if previous is None else self._count_after(previous)
         write_reply, info_before, wait_reply, *fsync_replies, info_after = await self._exchange(multiplexer, count)
         offset, after = offset_of(info_before), replication_of(info_after)
-        if offset is None or after is None:
+        if offset is None or after is None:  # the server is no longer a primary
             self._release_after_planned_failover(info_after, copies)
             return None
         self._refused_writes = self._refused_writes + 1 if isinstance(write_reply, hiredis.ReplyError) else 0
-        for batch in reversed(self._batches):
-            if batch.offset != _NOT_READ:
-                break  # an earlier round has read the offset of this batch, and of all older ones
-            batch.offset = offset
+        self._set_offset_of_new_batches(offset)
         if self._check_fsync(write_reply, fsync_replies) and not self._is_cut_off(write_reply, after):
             self._release_confirmed(after)
+        # WAIT normally paces the rounds. After an error, or if only the disk is late, it may return at once.
         may_not_have_blocked = self._refused_writes or isinstance(wait_reply, hiredis.ReplyError) or fsync_replies
         if self._batches and may_not_have_blocked:
             await asyncio.sleep(ROUND_PAUSE_S)
@@ -215,7 +221,15 @@ class Barrier:
             raise
         return [reply.result() for reply in sent]
 
+    def _set_offset_of_new_batches(self, offset: int) -> None:
+        """A batch keeps its first offset, so that its callers do not wait for later writes."""
+        for batch in reversed(self._batches):
+            if batch.offset != _NOT_READ:
+                break  # an earlier round has read the offset of this batch, and of all older ones
+            batch.offset = offset
+
     def _release_confirmed(self, now: Replication) -> None:
+        """Release the callers whose offset every in-sync replica has reached. Renewals may pass earlier."""
         replicas = self.copies.replicas
         if len(replicas) >= self.copies.minimum:
             self._release_up_to(_confirmed_offset(replicas, now))
@@ -234,7 +248,10 @@ class Barrier:
                 log.info("writes to Redis at %s are confirmed again", self._server().address)
 
     def _time_out_overdue(self) -> None:
-        """Fail the callers that have waited too long. The last batch stays, so that later rounds see a recovery."""
+        """Fail the callers that have waited too long, and refuse new calls until a batch is confirmed again.
+
+        Refused calls start no round. So the last batch stays, without callers, and keeps the rounds going.
+        """
         late_s, batches = self._loop.time() - PATIENCE_S, self._batches
         while batches and batches[0].since_s < late_s:
             _fail(batches[0].callers, f"Redis executed it, and it did not reach {self._target()} in {PATIENCE_S:g} s")
@@ -249,7 +266,7 @@ class Barrier:
     def refusal(self) -> SimpulError | None:
         """The error with which new calls are refused while the barrier could not confirm them, or else None."""
         if self._close_reason:
-            return None
+            return None  # the main connection has ended, and its error says more
         if len(self.copies.replicas) < self.copies.minimum:
             return StoreTooFewReplicas()
         if self._is_stalled:
@@ -290,10 +307,12 @@ class Barrier:
     def close(self, reason: str) -> None:
         """Close the barrier after the main connection has ended. A running round may still confirm waiting callers."""
         self._close_reason = reason
-        if self._rounds is None or (self._multiplexer is None and not self._is_demoted):
-            self._end()
-        else:
+        # A demoted primary closes its connections, but a new one can still show that the failover was planned.
+        may_still_confirm = self._multiplexer is not None or self._is_demoted
+        if self._rounds is not None and may_still_confirm:
             background.finite(self._end_soon(self._rounds), "closing the barrier")
+        else:
+            self._end()
 
     async def _end_soon(self, rounds: "asyncio.Task[None]") -> None:
         try:
@@ -407,6 +426,7 @@ def _is_synced(fsync_replies: list[Any]) -> bool:
 
 
 def _confirmed_offset(replicas: Sequence[str], now: Replication) -> int:
+    """The offset that all these replicas have confirmed; -1 if one is disconnected."""
     return min((now.copied.get(address, -1) for address in replicas), default=now.offset)
 
 
