@@ -18,8 +18,8 @@ local Lease = require("lock.lib.lease")
 
 local MergeHold = {}
 
--- Merges one hold into Redis. Returns the number of conflicting holders, which it may all have read, so that the script can limit
--- its work. `history.events` is the Redis key of the partition's lock events (see fence/lib/recorded_releases).
+-- Merges one hold into Redis. Returns the number of conflicting holders. Each may have cost a read, so the script limits their
+-- sum. `history.events` is the Redis key of the partition's lock events (see fence/lib/recorded_releases).
 function MergeHold.merge(lock, known, history)
   local owner = known.owner
   local now_ms = Clock.now_ms()
@@ -142,8 +142,9 @@ local jump_ms_min = 500
 
 -- Corrects the maximum hold time in the stored `details`, which limits for how long the hold may be renewed.
 --
--- That limit also marks an unconfirmed hold, which blocks other requests but cannot be renewed. Alice's lease may have expired
--- just before the loss of data, and Bob may have had the lock since. A renewal would tell her that she has held it all the time.
+-- Alice's lease may have expired just before the loss of data, and Bob may have had the lock since. A renewal would tell her that
+-- she has held it all the time. So such a hold is restored as "unconfirmed": it blocks other requests, but cannot be renewed. The
+-- maximum hold time Hold.unconfirmed_ms marks that.
 local function correct_hold_time(details, known, now_ms)
   local is_confirmed = known.hold_left_ms ~= Hold.unconfirmed_ms and known.left_ms > 0
   if details.max_hold_ms == Hold.unconfirmed_ms and is_confirmed then
@@ -191,7 +192,8 @@ function MergeHold.combine(lock, known, stored, now_ms)
   if hold.expires_in_ms <= 0 or hold.exits >= math.max(hold.entries, 1) then
     return
   end
-  -- An owner that has partly released a re-entrant hold relies on it. A first_token records that (see Hold.is_known_to_owner).
+  -- An owner that has partly released a re-entrant hold relies on it. first_token is normally the token before an upgrade, but
+  -- any value also shows that the owner knows of the hold (see Hold.is_known_to_owner).
   if hold.exits > 0 and not hold.first_token then
     hold.first_token = known.token
   end

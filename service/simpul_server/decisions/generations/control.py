@@ -1,6 +1,7 @@
 """One pass of the leader over Redis. The reconciler calls `fence`, and then `restore`:
 
-1. Inspect each connected primary, and judge whether it is new or has lost data.
+1. Inspect each connected primary, and judge whether it is new or has lost data. The fence that a check finds in a
+   partition is its *finding*. `Records` keeps what the leader knows of each partition between passes.
 2. If so, and it accepts writes, propose a new generation. The findings are first stored in Redis, so that a leader
    which takes over at this point does not count the same loss twice.
 3. Install the new fence in each partition. One that may lack holds gets a *closed* fence, which refuses every call.
@@ -95,10 +96,12 @@ class GenerationControl:
             return
         new = plan.next_generation(state, self._records, inspection.verdicts.values())
         if new is not None and await self._prepare_generation(new, inspection.affected):
-            if await self._begin_generation(new, inspection):
-                await self._install_fences(inspection)
-        elif not awaits_first_generation(state):
-            await self._install_fences(inspection)  # those of the current generation
+            has_fence_to_install = await self._begin_generation(new, inspection)
+        else:
+            # No generation begins, but a partition may lack the current fence, as after a change of scripts.
+            has_fence_to_install = not awaits_first_generation(state)
+        if has_fence_to_install:
+            await self._install_fences(inspection)
 
     async def restore(self) -> None:
         """Step 4. Raises NotCommitted, or the error of a primary if none has worked in this pass."""
@@ -113,11 +116,12 @@ class GenerationControl:
         state = self._machine.state
         in_sync_index = state.in_sync_index
         self._records.on_check_began()
+        # In a Redis Cluster, this distinguishes a primary that was added from one that has taken over.
         is_none_replaced = is_no_primary_replaced(state, self._records, self._inspector.serving_run_ids(connected))
         verdicts: dict[Link, Verdict] = {}
         for link, incarnation in connected.items():
             with self._checks.isolate(link):
-                await self._writer.migrate(link, incarnation)
+                await self._writer.migrate(link, incarnation)  # converts the data of an old release, if there is any
                 observation = await self._inspector.observe(link, incarnation, is_no_primary_replaced=is_none_replaced)
                 verdicts[link] = judge(observation)
         has_all_primaries = were_all_connected and len(verdicts) == len(connected)
@@ -140,7 +144,11 @@ class GenerationControl:
         return True
 
     async def _begin_generation(self, new: NewGeneration, inspection: _Inspection) -> bool:
-        """Returns whether the generation has begun."""
+        """Stores the findings, and proposes the generation. Returns whether it has begun.
+
+        In a Redis Cluster, one failed primary must not keep the others from recovering. So the generation begins
+        without it, and records that some partitions were not reached.
+        """
         has_stored_all = await self._store_findings(inspection.primaries, new)
         if not (has_stored_all and inspection.has_all_primaries):
             if awaits_first_generation(self._machine.state) or not self._checks.working(inspection.affected):
@@ -157,6 +165,7 @@ class GenerationControl:
             with self._checks.isolate(link):
                 await self._writer.install(link, self._restoration.old_leases_ms)
                 if link in self._checks.failed_in_last_pass:
+                    # If all its fences were in order, nothing above has shown that it accepts writes again.
                     await self._writer.try_write(link)
                 self._checks.on_verified(link, incarnation)
         if not self._checks.errors:
@@ -182,7 +191,10 @@ class GenerationControl:
         return self._checks.is_check_due(connected) or self._inspector.clocks.has_jump
 
     async def _stop_service(self, primaries: Connected, delayed: NewGeneration) -> None:
-        """The hourly limit delays the generation. Meanwhile, a partition that lost a lock must not grant it again."""
+        """Removes the fences while the generation is delayed, so that a lost lock is not granted again.
+
+        There is a limit of generations per hour, because a Redis that keeps failing would use up their numbers.
+        """
         for link in primaries:
             with self._checks.isolate(link):
                 await self._writer.remove_fences(link, delayed)

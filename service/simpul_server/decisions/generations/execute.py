@@ -18,8 +18,9 @@ from simpul_server.decisions.generations.layouts import Layouts
 from simpul_server.decisions.generations.primary_checks import Connected
 from simpul_server.decisions.node.fence_scripts import INSTALL, REFUSE_IF_LOST, REMOVE, FenceScripts
 from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
-from simpul_server.decisions.replicated.commands import BeginGeneration, InSync
+from simpul_server.decisions.replicated.commands import BeginGeneration, InSync, RaiseGeneration
 from simpul_server.decisions.replicated.machine import DecisionMachine
+from simpul_server.decisions.replicated.state import State
 from simpul_server.error_registry import GenerationMoved, OutcomeUnknown
 from simpul_server.keys import COUNTER_BITS, Partition
 from simpul_server.runtime.clock import steady_s, wall_s
@@ -57,18 +58,24 @@ class Proposer:
         """`in_sync_index`: the decision on the in-sync replicas by which the primaries were judged. Raises the errors
         of the store and of decisions."""
         state = self._machine.state
-        if new.adopted_leases_ms:
+        if new.adopted_leases_ms:  # the data comes from another cluster, whose leases may still run
             await self._earlier_leases.adopt_leases(new.adopted_leases_ms)
         command = plan.proposal(state, new, inspected.values(), has_inspected_all=has_inspected_all)
+        await self._decisions.propose(await self._with_in_sync_sets(state, command, new, inspected, in_sync_index))
+        level = logging.INFO if new.is_planned or command.expected == 0 else logging.WARNING
+        log.log(level, "generation %d (was %d): %s", command.number, command.expected, command.why)
+
+    async def _with_in_sync_sets(
+        self, state: State, command: RaiseGeneration, new: NewGeneration, inspected: Connected, in_sync_index: int
+    ) -> BeginGeneration | RaiseGeneration:
+        """Adds the generation's first in-sync sets. The command stays as it is if it needs no addition, or if a node
+        of an old release could not read one."""
         run_ids = [primary.run_id for primary in command.primaries]
         all_support_in_sync = self._in_sync.is_supported_by_all
         sets = await self._in_sync.for_new_generation(inspected, run_ids) if all_support_in_sync else ()
         if plan.needs_begin_generation(state, new, sets, all_support_in_sync=all_support_in_sync):
-            await self._decisions.propose(BeginGeneration(command, in_sync_index, sets, new.is_intact))
-        else:
-            await self._decisions.propose(command)  # the older command, without in-sync sets
-        level = logging.INFO if new.is_planned or command.expected == 0 else logging.WARNING
-        log.log(level, "generation %d (was %d): %s", command.number, command.expected, command.why)
+            return BeginGeneration(command, in_sync_index, sets, new.is_intact)
+        return command
 
     def is_delayed(self) -> bool:
         """Whether the hourly limit forbids a new generation now."""
@@ -122,7 +129,7 @@ class FenceWriter:
             INSTALL,
             partition,
             closed_fence(state.generation) if fence.is_closed else self._open_fence(),
-            floor=state.generation << COUNTER_BITS,
+            floor=state.generation << COUNTER_BITS,  # raises the counters above every token of an earlier generation
             cluster_id=state.cluster_id,
             layout=state.layout,
             adopted=record.adopted_from,
@@ -148,10 +155,10 @@ class FenceWriter:
             found = reply.fence if reply.code == "fence_stale" else "incomplete"
             raise GenerationMoved(generation=found, expected=self._machine.state.generation)
 
-    # Preparing a generation
-
     def _open_fence(self) -> str:
         return open_fence(self._machine.state.generation, self._machine.state.script_set)
+
+    # Preparing a generation
 
     async def migrate(self, link: Link, incarnation: Incarnation) -> None:
         """Returns when the data has a layout that the active scripts read."""
@@ -167,7 +174,7 @@ class FenceWriter:
         self._records.on_removing_fences(serving)
         await asyncio.gather(*(self._scripts.run(link, REMOVE, partition, self._open_fence()) for partition in serving))
         if not delayed.is_loss_certain:
-            # Without this finding, the next check would report the missing fences as a certain loss.
+            # The next check will miss these fences, and would report a certain loss. So store that they are missing.
             current = self._machine.state.generations[-1]
             await stored_findings.store(
                 self._scripts, link, dict.fromkeys(serving, 0), current.number, is_loss_certain=current.is_loss_certain

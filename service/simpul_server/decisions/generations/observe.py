@@ -12,7 +12,7 @@ from simpul_server.decisions.generations.clock_control import ClockControl
 from simpul_server.decisions.generations.core.cause import cause_of
 from simpul_server.decisions.generations.core.finding import Finding, Found, of_other_fence
 from simpul_server.decisions.generations.core.records import Records
-from simpul_server.decisions.generations.core.verdict import Observation, compare_fences, origin_of
+from simpul_server.decisions.generations.core.verdict import Observation, Origin, compare_fences, origin_of
 from simpul_server.decisions.generations.primary_checks import Connected
 from simpul_server.decisions.generations.primary_guard import PrimaryGuard
 from simpul_server.decisions.node.fence_scripts import CHECK, FenceScripts
@@ -55,31 +55,28 @@ class Inspector:
         self._scripts = scripts
         self._records = records
         self._guard = PrimaryGuard(machine, steady_s)
+        """Is used only if REDIS_URL is one address that can move between servers."""
 
     async def observe(self, link: Link, incarnation: Incarnation, *, is_no_primary_replaced: bool) -> Observation:
         """Reads one primary, and updates `Records`. Raises Foreign, Refused and the store's errors."""
         state, address = self._machine.state, link.address
         partitions = self._primaries.partitions_of(link)
-        was_never_admitted = link.connects == 0
-        origin = origin_of(
-            incarnation,
-            state,
-            may_be_added=is_no_primary_replaced and was_never_admitted,
-            was_restarted_cleanly=clean_restart.is_successor(incarnation.run_id, state.primaries),
-        )
+        origin = self._origin(link, incarnation, is_no_primary_replaced=is_no_primary_replaced)
         findings = await self._read_fences(link, partitions)
         self._records.on_findings(findings, state.adopted)
         fences = compare_fences(findings, self._records, state.generation)
         unchanged: Collection[Partition] = ()
         may_be_unreached = False
         if fences.unexplained and state.generations:
-            # An old fence is no loss if the last leader failed before it installed the new one. Its findings show that.
+            # Some fences are missing or old. That is no loss if the last leader failed before it installed the new
+            # one. The findings that it stored in Redis then still match.
             found = {partition: finding.generation for partition, finding in fences.unexplained.items()}
             unchanged = await stored_findings.matching(link, found, state.generations[-1])
             may_be_unreached = cause_of(state.generations[-1]).has_unreached_partitions
         rolled_back = await self.tokens.find_rollback(link, partitions, state.generation)
         await self.clocks.read(link)
-        # The holds of a partition that awaits its fence are restored anyway, under the current generation.
+        # A jump of the clock ends leases early, so it needs a new generation that restores the holds. A partition that
+        # still awaits the current fence does not count, because its holds are about to be restored anyway.
         fenced = [partition for partition in partitions if not self._records[partition].awaits_fence]
         return Observation(
             address,
@@ -100,6 +97,18 @@ class Inspector:
         )
         return {p: _finding(reply, state.generation) for p, reply in zip(partitions, replies, strict=True)}
 
+    def _origin(self, link: Link, incarnation: Incarnation, *, is_no_primary_replaced: bool) -> Origin:
+        """Whether the process is the accepted one, a promoted replica or unknown. Two other cases are no loss either:
+        a primary that was added to a Redis Cluster, and one that `simpul up` has restarted with all data saved."""
+        state = self._machine.state
+        was_never_admitted = link.connects == 0
+        return origin_of(
+            incarnation,
+            state,
+            may_be_added=is_no_primary_replaced and was_never_admitted,
+            was_restarted_cleanly=clean_restart.is_successor(incarnation.run_id, state.primaries),
+        )
+
     async def check_new_primaries(self, connected: Connected, opposing_nodes: FindOpposingNodes) -> None:
         """Raises Disputed or Refused if one of them must not be accepted, and the store's errors.
 
@@ -117,6 +126,7 @@ class Inspector:
         await self._check_rivals_behind_one_address(connected)
 
     async def _check_rivals_behind_one_address(self, connected: Connected) -> None:
+        """During a failover, one address may lead to several servers that each claim to be the primary."""
         if (address := self._primaries.moving_address) is not None:
             for link, incarnation in connected.items():
                 await self._guard.check(link, incarnation, address.observer)

@@ -52,11 +52,13 @@ _Pages = list[tuple[float, Page]]
 class NodeLeases(Protocol):
     """The part of leader/node_status.py that a restoration needs."""
 
-    def working_with(self, state: State) -> list[NodeId]: ...
+    def working_with(self, state: State) -> list[NodeId]:
+        """The live nodes that have reported the current generation."""
 
     def may_know_holds(self, state: State) -> list[NodeId]: ...
 
-    def granted_until(self, state: State, without: Collection[NodeId]) -> float: ...
+    def granted_until(self, state: State, without: Collection[NodeId]) -> float:
+        """The last moment at which a node outside `without` may have granted a lease that can still run."""
 
     def track_generation(self, state: State) -> None: ...
 
@@ -137,7 +139,7 @@ class Restoration:
         # Each page has the remaining times of its own moment, so they are first converted to `known_at`.
         pages = [page for node_pages in responses.values() for page in node_pages]
         holds = latest_holds(hold.after(known_at - came_at) for came_at, page in pages for hold in page.holds)
-        by_partition, omitted_ms = self._without_forced(holds, partitions)
+        by_partition, omitted_ms = self._apply_forced_releases(holds, partitions)
         # A node may have forgotten leases, as in a crash. The quarantine must outlast those, and the omitted ones.
         forgotten = [(came_at, page) for came_at, page in pages if page.forgotten_left_ms]
         if omitted_ms:
@@ -146,7 +148,8 @@ class Restoration:
         restored = await self._each(partitions, partial(self._write, by_partition, known_at))
         self._records.on_restoration(restored)
         self._restored = self._summarize(state, responses, forgotten)
-        if len(state.generations) > 1:
+        is_first_generation = len(state.generations) <= 1
+        if not is_first_generation:
             self._clocks.on_restored(self._nodes_with_unknown_leases(responses))
             _log_restoration(state, responses, took_s=steady_s() - began)
         return restored
@@ -216,6 +219,7 @@ class Restoration:
     def _begin(self, generation: int) -> None:
         self._generation = generation
         self._restored = Restored()
+        """What the latest restoration of this generation has learned from the nodes."""
         self._records.on_restorations_forgotten()
 
     def left_s(self) -> float:
@@ -286,11 +290,14 @@ class Restoration:
             if node in known and (not pages or any(page.forgotten_left_ms for _, page in pages))
         ]
 
-    def _without_forced(
+    def _apply_forced_releases(
         self, holds: list[KnownHold], partitions: Collection[Partition]
     ) -> tuple[dict[Partition, list[KnownHold]], int]:
-        """The holds of each of these partitions, with forced releases applied. A hold that is too old to check against
-        them is omitted. The second value is how long the omitted holds last, in ms."""
+        """Returns the holds of each of these partitions, and how long the omitted holds last, in ms.
+
+        A hold that an operator has released by force must not come back, so it is marked as ended. The log remembers
+        only the latest forced releases. A hold that is too old to check against them is omitted.
+        """
         state, omitted_ms = self._machine.state, 0
         by_prefix: defaultdict[bytes, list[KnownHold]] = defaultdict(list)
         prefix_length = len(self._records.partitions[0].lock)
@@ -309,7 +316,10 @@ class Restoration:
         return kept, omitted_ms
 
     async def _without_free(self, partition: Partition, holds: list[KnownHold]) -> list[KnownHold]:
-        """Leaves out the ended holds of free locks. On a cluster that has been in use, these are nearly all."""
+        """Leaves out the ended holds of free locks. On a cluster that has been in use, these are nearly all.
+
+        An ended hold is merged only because Redis may have lost its release, and still show the lock as held.
+        """
         locks = [hold.lock for hold in holds if not hold.is_running]
         if not locks:
             return holds
@@ -323,8 +333,15 @@ class Restoration:
 
     async def _install(self, fence: str, partition: Partition) -> None:
         state = self._machine.state
-        same = {"floor": self._generation << COUNTER_BITS, "cluster_id": state.cluster_id, "layout": state.layout}
-        await self._run(INSTALL, partition, fence, lost_ms=REFUSE_IF_LOST, **same)
+        await self._run(
+            INSTALL,
+            partition,
+            fence,
+            lost_ms=REFUSE_IF_LOST,
+            floor=self._generation << COUNTER_BITS,
+            cluster_id=state.cluster_id,
+            layout=state.layout,
+        )
 
     async def _run(self, script: str, partition: Partition, fence: str, /, **arguments: Any) -> Reply:
         """Raises StoreUnavailable if the connection has changed since its check, and FenceMissing if the data has. The

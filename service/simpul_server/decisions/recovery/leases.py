@@ -2,6 +2,9 @@
 
 `Leases.granted` and `Leases.ended` record each grant and release. After a loss of data, the leader reads `known` of
 every node. The releases count too: Alice may have acquired a lock through one node, and released it through another.
+
+A *re-entrant* hold can be acquired again by its owner. Its *entries* count those acquires, and its *exits* count the
+releases. Both only increase, so of two records of a hold, the higher number is the later one.
 """
 
 from collections import OrderedDict, deque
@@ -102,7 +105,7 @@ class _Granted(NamedTuple):
     """Until when Redis has not ended the lease, even if its clock is fast."""
     kept_until: float
     """When the record may be removed."""
-    asked_at: float
+    sent_at: float
     """When the request was sent to Redis."""
     details: HoldDetails
 
@@ -148,26 +151,31 @@ class Leases:
         if details.exits == UNCOUNTED:
             self.forget(ends_at)  # without that count, the records of two nodes could not be merged
             return
-        kept_until = now + lease_s + KEPT_BEYOND_END_S if details.holds or details.first_token else ends_at
+        is_reentrant_or_upgraded = details.holds or details.first_token
+        kept_until = now + lease_s + KEPT_BEYOND_END_S if is_reentrant_or_upgraded else ends_at
         before = running.get((lock, owner))
         if before is not None:  # a renewal, or a new hold of the same owner
             # Replies may be handled in a different order than Redis sent them.
             if before.token > token:
                 return
             del running[lock, owner]
-            if before.token == token:
+            if before.token == token:  # the same hold, so each value keeps its later state
                 ends_at, length_ms = max(ends_at, before.ends_at), max(length_ms, before.ttl_ms)
                 certain_until, kept_until = max(certain_until, before.certain_until), max(kept_until, before.kept_until)
-                mode = "shared" if before.mode == "shared" else mode
+                mode = "shared" if before.mode == "shared" else mode  # a downgrade is never undone
                 if before.details is not PLAIN and before.details.entries > details.entries:
-                    details, sent_at = before.details, before.asked_at
+                    details, sent_at = before.details, before.sent_at
         running[lock, owner] = _Granted(token, mode, length_ms, ends_at, certain_until, kept_until, sent_at, details)
         self._sweep(now)
 
     def ended(self, lock: bytes, owner: bytes, token: int, exits: int = ENDED) -> None:
-        """Record that Redis has ended the hold with this token, at release number `exits`. A later grant to the same
-        owner stays, because the two replies may arrive in any order. So does a hold that was taken more often than
-        that: it was restored without this node, with too low a count."""
+        """Record that Redis has ended the hold with this token, at release number `exits`.
+
+        A later grant to the same owner stays, because the two replies may arrive in any order.
+
+        A hold with more entries than `exits` stays too. Suppose that Alice entered twice, and her hold was restored
+        without this node, with one entry. Redis then ends it at her first release, but she still relies on it.
+        """
         found, mode = self._running.get((lock, owner)), ""
         if found is not None and found.token <= token and (found.token < token or found.details.entries <= exits):
             del self._running[lock, owner]
@@ -181,7 +189,7 @@ class Leases:
         def read() -> Iterator[KnownHold]:
             for release in released:
                 yield KnownHold(*release)
-            for (lock, owner), (token, mode, ttl_ms, ends_at, certain_until, _, asked_at, details) in running:
+            for (lock, owner), (token, mode, ttl_ms, ends_at, certain_until, _, sent_at, details) in running:
                 now = steady_s()
                 hold = KnownHold(lock, owner, token, mode)
                 hold.ttl_ms, hold.left_ms = ttl_ms, max(0, ceil((ends_at - now) * 1000))
@@ -189,14 +197,18 @@ class Leases:
                 if details is not PLAIN:
                     hold.entries, hold.exits, hold.last_release = details.entries, details.exits, details.last_release
                     hold.permits, hold.limit, hold.first_token = details.permits, details.limit, details.first_token
-                    passed_ms = ceil((now - asked_at) * 1000)
+                    passed_ms = ceil((now - sent_at) * 1000)
                     hold.hold_left_ms = details.hold_left_ms and max(1, details.hold_left_ms - passed_ms)
                 yield hold
 
         return read()
 
     def _sweep(self, now: float) -> None:
-        """Removes a few of the oldest records if their leases have ended, and forgets running ones above the limit."""
+        """Removes a few of the oldest records if their leases have ended.
+
+        A running lease at the front stops the sweep. Above half of the limit, it moves to the back instead. At the
+        limit, running leases are forgotten, long ones first, and only the time of their end is kept.
+        """
         running = self._running
         for _ in range(_SWEPT_AT_ONCE):
             oldest = next(iter(running), None)
@@ -234,7 +246,7 @@ class Leases:
         """Take over what an earlier process of this node knew at `known_at`."""
         for hold in holds:
             which = hold.lock, hold.owner
-            if not hold.ttl_ms:
+            if not hold.ttl_ms:  # the record of a release
                 self._released.append((*which, hold.token, hold.mode, hold.exits, hold.last_release, hold.entries))
                 continue
             fixed = hold.permits, hold.limit, hold.hold_left_ms, hold.first_token
@@ -265,7 +277,7 @@ class Leases:
         """
         found = self._running.get((lock, owner))
         trusted_in, after = self._trusted
-        return found is not None and trusted_in == generation and found.asked_at > max(after, self.forgot_at)
+        return found is not None and trusted_in == generation and found.sent_at > max(after, self.forgot_at)
 
     def end_at(self) -> float:
         """When the last lease that this node granted has ended, at the latest. This checks all leases, so call it

@@ -51,13 +51,17 @@ class NewFence(NamedTuple):
 
 
 def next_generation(state: State, records: Records, verdicts: Collection[Verdict]) -> NewGeneration | None:
-    """The generation that must begin, if any. Its number is above all that any cluster may have used on this data."""
-    found = max([state.highest_generation, *(verdict.highest_generation for verdict in verdicts)])
+    """The generation that must begin, if any.
+
+    Its number is above all that any cluster may have used on this data. That includes a lost cluster whose data an
+    operator has *adopted* for this one, with `simpul adopt`.
+    """
+    highest_used = max([state.highest_generation, *(verdict.highest_generation for verdict in verdicts)])
     to_restore = frozenset(p for verdict in verdicts if verdict.needs_restoration for p in verdict.partitions)
     adoption = _adoption(state, records)
-    number = max(found, adoption.last_skipped) + 1
+    number = max(highest_used, adoption.last_skipped) + 1
     if awaits_first_generation(state):
-        return _first_generation(number, found, to_restore, adoption)
+        return _first_generation(number, highest_used, to_restore, adoption)
 
     affected = [verdict for verdict in verdicts if verdict.needs_new_generation]
     if not affected:
@@ -95,7 +99,8 @@ def next_fence(state: State, record: PartitionRecord, old_leases_ms: int) -> New
     # A partition that is being restored for the last generation has not been opened yet.
     is_closed = record.needs_restoration or record.is_closed
     needs_quarantine = is_closed and not _has_only_clock_jumps_since(state.generations, record.found or 0)
-    if_lost_ms = old_leases_ms if len(state.generations) > 1 else 0
+    is_first_generation = len(state.generations) <= 1
+    if_lost_ms = 0 if is_first_generation else old_leases_ms
     return NewFence(
         is_closed,
         quarantine_ms=old_leases_ms if needs_quarantine else 0,
@@ -104,6 +109,8 @@ def next_fence(state: State, record: PartitionRecord, old_leases_ms: int) -> New
 
 
 def _has_only_clock_jumps_since(generations: Collection[Generation], number: int) -> bool:
+    """Whether nothing but a jump of the clock has caused the generations after `number`. Redis has then lost no data,
+    so the holds are restored without a quarantine."""
     is_in_history = any(generation.number == number for generation in generations)
     later = [generation for generation in generations if generation.number > number]
     return is_in_history and all(cause_of(generation).is_only_clock_jump for generation in later)
@@ -121,7 +128,10 @@ def with_unreached_partitions(new: NewGeneration) -> NewGeneration:
 def needs_begin_generation(
     state: State, new: NewGeneration, in_sync: Collection[InSync], *, all_support_in_sync: bool
 ) -> bool:
-    """A cluster that does not need the command BeginGeneration keeps a log that release 0.1.0 can read."""
+    """Whether to propose BeginGeneration, which adds the in-sync sets and `is_intact` to RaiseGeneration.
+
+    Release 0.1.0 knows only RaiseGeneration. A cluster that needs neither addition keeps a log that it can read.
+    """
     all_support_begin = all_support_in_sync or state.layout >= _LAYOUT_WITH_BEGIN_GENERATION
     return bool(in_sync or state.in_sync) or (new.is_intact and all_support_begin)
 

@@ -1,7 +1,8 @@
 """Decides how long a quarantine must last, and what is known about the holds. Times are those of the steady clock.
 
-A partition begins with a quarantine as long as any old lease can run. Once its holds are restored, only the leases
-count that were not: those of missing nodes, and those that a node has forgotten. Begin at `shorten_to_ms`.
+A partition begins with a quarantine as long as any old lease can run. A restored hold protects its own lock. So
+afterwards, the quarantine need only outlast the leases of missing nodes, and those that a node has forgotten. Begin at
+`shorten_to_ms`.
 """
 
 from math import ceil, inf
@@ -32,9 +33,9 @@ def shorten_to_ms(record: PartitionRecord, now_s: float, *, old_leases_ms: int, 
     An unknown quarantine is always cut, because Redis reports its length in the reply.
     """
     wanted_ms = unrestored_ms if record.is_restored else old_leases_ms
-    known_s = inf if record.quarantine_ends_at is None else record.quarantine_ends_at - now_s
-    is_worthwhile = wanted_ms == 0 or wanted_ms / 1000 < known_s - _WORTHWHILE_S
-    return wanted_ms if known_s > 0 and is_worthwhile else None
+    remaining_s = inf if record.quarantine_ends_at is None else record.quarantine_ends_at - now_s
+    is_worthwhile = wanted_ms == 0 or wanted_ms / 1000 < remaining_s - _WORTHWHILE_S
+    return wanted_ms if remaining_s > 0 and is_worthwhile else None
 
 
 def unrestored_leases_ms(restored: Restored, other_nodes_ms: int, now_s: float) -> int:
