@@ -1,11 +1,18 @@
 """Keeps one server of a replication group the primary, and makes the others its replicas.
 
-The leader first commits its choice, and only then changes roles. The choice freezes the in-sync set until a generation
-accepts the new primary. The chosen replica thus stays in the old primary's set, and the old primary acknowledges
-nothing that the new one lacks. So a needless failover costs a pause, but no data.
+The primary is replaced if it is *lost*: the leader no longer reaches its process or its data. It is also replaced if it
+is *impaired*: it responds, but cannot serve the nodes.
 
-The work is done in passes. A pass depends only on the log and on the servers, so a new leader continues where the last
-one stopped.
+The leader first commits its choice, and only then changes roles. Suppose that the old primary was only slow, and goes
+on taking writes. From the choice until a generation accepts the new primary (`State.is_promoting`), the log refuses
+every change of the in-sync set. So those writes still wait for the chosen replica, and none is acknowledged that it
+lacks. A needless failover costs a pause, but no data.
+
+The work is done in passes. A pass depends only on the log and on the *views*: what each server has just reported of
+its role and its data. So a new leader continues where the last one stopped.
+
+Two kinds of replica appear below. An *unassigned* one follows an address where nothing listens, so its data cannot
+change. One that cannot continue from its offset needs a *full copy*: it discards its data, and loads its primary's.
 """
 
 import asyncio
@@ -37,7 +44,7 @@ _CATCH_UP_POLL_S = 0.005
 _QUIET_S = 0.02
 """How long the old primary's stream must rest before it counts as ended."""
 _ROLE_STEPS = 4
-"""See core/roles.py."""
+"""The most steps that a change of primary takes. core/roles.py lists them."""
 _WITHOUT_CONTACT = (Trigger.SILENT, Trigger.REFUSES)
 
 
@@ -48,7 +55,9 @@ class Failover:
         self, member: Member, group: Group, peers: Peers, *, failover_s: float, is_in_term: Callable[[], bool]
     ) -> None:
         self.watch = Watch(group, member.machine.state.cluster_id, self.confirm_leadership)
+        """The leader's connections to the servers, and their latest views."""
         self._member = member
+        """This node as a member of the Raft cluster."""
         self._group = group
         self._peers = peers
         self._failover_s = failover_s
@@ -59,6 +68,7 @@ class Failover:
         self._silent_run_id = ""
         """The primary that was last replaced for its silence."""
         self._false_alarm_at_s = -inf
+        """When such a primary last turned out to be alive. Its successors may then be silent for longer."""
 
     @property
     def _state(self) -> State:
@@ -79,31 +89,13 @@ class Failover:
         await self.assign_roles()
         await self._publish_owner()
 
-    # The first primary
-
-    async def _choose_first_primary(self) -> None:
-        self.require_sole_control()
-        await self._choose(choice.next_primary(self.watch.observed, self._state), "the group has none yet")
-
-    def require_sole_control(self) -> None:
-        """Raises NoChoice unless the nodes may begin to manage the group. No operator can override this."""
-        views, state = self.watch.observed.views, self._state
-        if nodes := self._peers.without_this_group():
-            raise NoChoice(
-                f"the first primary is chosen when every node runs with the same group in REDIS_URL. "
-                f"Start {', '.join(nodes)} with it"
-            )
-        if watched := [view.address for view in views if view.has_sentinel]:
-            raise NoChoice(f"a sentinel watches {', '.join(watched)}. Stop and disable every sentinel")
-        choice.require_no_other_owner(views, state)
-        if others := self.watch.other_clusters - state.adopted.keys():
-            self.watch.close()  # if both clusters have just started, the other one can then go on
-            raise NoChoice(f"the cluster {min(others)} manages these servers. Give each cluster its own")
-
     # A lost primary
 
     def _why_lost(self, *, early_by_s: float = SURVEY_S) -> Trigger | None:
-        """The other nodes are asked during the last part of the time for which the primary may be silent."""
+        """Why the primary counts as lost, or None if it does not.
+
+        Silence counts `early_by_s` before its limit, so that asking the other nodes does not delay the failover.
+        """
         state, observed = self._state, self.watch.observed
         if state.group is None:
             return None
@@ -139,46 +131,17 @@ class Failover:
         self._silent_run_id = lost.run_id if trigger is Trigger.SILENT else ""
 
     def _majority_that_reaches_primary(self, reached: dict[NodeId, list[str]]) -> list[NodeId]:
-        """The voters that reach the primary; empty unless they are a majority."""
-        run_id = self._state.group.choice.run_id if self._state.group else ""
+        """The voters that reach the primary; empty unless they are a majority. `reached` has each voter's run ids."""
+        run_id = roles.chosen_run_id(self._state)
         nodes = [node for node, run_ids in reached.items() if run_id in run_ids]
         return nodes if 2 * len(nodes) > self._peers.voters else []
 
     def _node_that_reaches_successor(self, reached: dict[NodeId, list[str]]) -> NodeId | None:
         """A voter that reaches more servers than this node, among them one that may be eligible."""
         own = reached[self._member.id]
-        unseen = eligible_run_ids(self._state) - {*own, self._state.group.choice.run_id if self._state.group else ""}
+        unseen = eligible_run_ids(self._state) - {*own, roles.chosen_run_id(self._state)}
         better = (node for node, run_ids in reached.items() if unseen.intersection(run_ids) and len(run_ids) > len(own))
         return next(better, None)
-
-    # An impaired primary
-
-    def _why_impaired(self) -> Trigger | None:
-        state = self._state
-        is_used = state.group is not None and self._peers.do_most_use(state.group.choice.run_id)
-        return triggers.why_impaired(self.watch.observed.views, state, do_most_nodes_use_it=is_used)
-
-    def _why_impaired_for_long(self) -> Trigger | None:
-        """The time begins anew when a successor appears. Replicas that come back need a moment to reconnect."""
-        observed, impairment = self.watch.observed, None
-        if trigger := self._why_impaired():
-            replicas = [view.run_id for view in observed.views if not view.is_primary]
-            impairment = trigger, triggers.better_primary(trigger, observed, self._state, replicas) is not None
-        if impairment != self._impairment:
-            self._impairment, self._impaired_since_s = impairment, steady_s()
-        return trigger if steady_s() - self._impaired_since_s >= triggers.IMPAIRED_S else None
-
-    async def _replace_impaired_primary(self, trigger: Trigger) -> None:
-        reached = await self._peers.survey()
-        await self.watch.refresh()
-        if trigger is not self._why_impaired_for_long():
-            return
-        self._impaired_since_s = steady_s()
-        common = triggers.reached_by_majority(reached, self._peers.voters)
-        if successor := triggers.better_primary(trigger, self.watch.observed, self._state, common):
-            await self._choose(successor, f"the primary {trigger.value}")
-        elif node := self._node_that_reaches_successor(reached):
-            await self._peers.hand_over(node, "it reaches more servers")
 
     # Committing a choice
 
@@ -215,10 +178,10 @@ class Failover:
             if not changes or not self._is_in_term():
                 return
             await self.watch.change_roles(changes)
-            if changes[0].follows == UNASSIGNED:
+            if changes[0].follows == UNASSIGNED:  # the promotion is still to come
                 await self._let_chosen_catch_up()
             else:
-                self._group.follow_again()
+                self._group.follow_again()  # there is a primary now, so this node connects at once
 
     def _views_of_members(self) -> list[ServerView]:
         """While a node is missing, the leader may not know that its own REDIS_URL is wrong. So it gives no role to a
@@ -227,10 +190,16 @@ class Failover:
         return [view for view in views if has_own_data(view, self._state) or not self._peers.is_disputed(view.address)]
 
     async def _let_old_primary_drain(self) -> None:
-        """Nodes write to the old primary until they learn of the choice. A demoted server drops what it has not sent
-        to its replicas yet. It would then be ahead of the new primary, and need a full copy."""
+        """Waits briefly until the old primary's offset stops rising.
+
+        Nodes write to it until they learn of the choice. A demoted server drops what it has not sent to its replicas
+        yet. It would then be ahead of the new primary, and need a full copy.
+        """
         until_s, earlier_offset = steady_s() + CATCH_UP_S, None
-        while (offset := self._offset_of_old_primary()) not in (None, earlier_offset) and steady_s() < until_s:
+        while True:
+            offset = self._offset_of_old_primary()
+            if offset is None or offset == earlier_offset or steady_s() >= until_s:
+                return
             earlier_offset = offset
             await asyncio.sleep(_QUIET_S)
             await self.watch.refresh()
@@ -245,8 +214,11 @@ class Failover:
         return next((view.offset for view in sources), None)
 
     async def _let_chosen_catch_up(self) -> None:
-        """The rest of the stream is not acknowledged. But a server that is ahead of the new primary would need a full
-        copy, and writes may have to wait for that."""
+        """Waits briefly until no server is ahead of the chosen one.
+
+        No data depends on this, because the writes that it lacks were never acknowledged. But a server that is ahead of
+        the new primary would need a full copy, and writes may have to wait for that.
+        """
         until_s = steady_s() + CATCH_UP_S
         while steady_s() < until_s:
             views = self.watch.observed.views
@@ -259,7 +231,8 @@ class Failover:
             await self.watch.refresh()
 
     async def _publish_owner(self) -> None:
-        """Marks the data as managed by this cluster, and lists the eligible processes in it for readiness probes."""
+        """Writes this cluster's id into the primary as the group's *owner*, so that no other cluster changes its roles.
+        It also writes the run ids of the servers that could be promoted, for readiness probes."""
         state = self._state
         primary = roles.chosen_view(self.watch.observed.views, state)
         if primary is None or not primary.is_primary:
@@ -268,3 +241,57 @@ class Failover:
         in_sync = " ".join(sorted(eligible_run_ids(state)))
         if not state.is_promoting and (primary.owner, primary.published_in_sync) != (state.cluster_id, in_sync):
             await self.watch.publish_owner(primary, in_sync)
+
+    # An impaired primary
+
+    def _why_impaired(self) -> Trigger | None:
+        state = self._state
+        is_used = state.group is not None and self._peers.do_most_use(state.group.choice.run_id)
+        return triggers.why_impaired(self.watch.observed.views, state, do_most_nodes_use_it=is_used)
+
+    def _why_impaired_for_long(self) -> Trigger | None:
+        """Why the primary is impaired, once that has lasted for IMPAIRED_S.
+
+        Suppose that it has lost its replicas, and they come back. They are possible successors before they have
+        reconnected to it, and would replace it needlessly. So the time begins anew when a successor appears.
+        """
+        observed, impairment = self.watch.observed, None
+        if trigger := self._why_impaired():
+            replicas = [view.run_id for view in observed.views if not view.is_primary]
+            impairment = trigger, triggers.better_primary(trigger, observed, self._state, replicas) is not None
+        if impairment != self._impairment:
+            self._impairment, self._impaired_since_s = impairment, steady_s()
+        return trigger if steady_s() - self._impaired_since_s >= triggers.IMPAIRED_S else None
+
+    async def _replace_impaired_primary(self, trigger: Trigger) -> None:
+        reached = await self._peers.survey()
+        await self.watch.refresh()
+        if trigger is not self._why_impaired_for_long():
+            return
+        self._impaired_since_s = steady_s()
+        common = triggers.reached_by_majority(reached, self._peers.voters)
+        if successor := triggers.better_primary(trigger, self.watch.observed, self._state, common):
+            await self._choose(successor, f"the primary {trigger.value}")
+        elif node := self._node_that_reaches_successor(reached):
+            await self._peers.hand_over(node, "it reaches more servers")
+
+    # The first primary
+
+    async def _choose_first_primary(self) -> None:
+        self.require_sole_control()
+        await self._choose(choice.next_primary(self.watch.observed, self._state), "the group has none yet")
+
+    def require_sole_control(self) -> None:
+        """Raises NoChoice unless the nodes may begin to manage the group. No operator can override this."""
+        views, state = self.watch.observed.views, self._state
+        if nodes := self._peers.without_this_group():
+            raise NoChoice(
+                f"the first primary is chosen when every node runs with the same group in REDIS_URL. "
+                f"Start {', '.join(nodes)} with it"
+            )
+        if watched := [view.address for view in views if view.has_sentinel]:
+            raise NoChoice(f"a sentinel watches {', '.join(watched)}. Stop and disable every sentinel")
+        choice.require_no_other_owner(views, state)
+        if others := self.watch.other_clusters - state.adopted.keys():
+            self.watch.close()  # if both clusters have just started, the other one can then go on
+            raise NoChoice(f"the cluster {min(others)} manages these servers. Give each cluster its own")

@@ -5,7 +5,7 @@ from copy import copy
 from simpul_server.decisions.leader.group.core import choice
 from simpul_server.decisions.leader.group.core.choice import NoChoice, Observation, OwnedByAnother
 from simpul_server.decisions.leader.group.core.eligibility import is_owned_by_another
-from simpul_server.decisions.leader.group.core.roles import chosen_view, why_kept
+from simpul_server.decisions.leader.group.core.roles import chosen_run_id, chosen_view, why_kept
 from simpul_server.decisions.replicated.commands import ChoosePrimary, Place
 from simpul_server.decisions.replicated.rules.group import choose_primary
 from simpul_server.decisions.replicated.state import State
@@ -40,7 +40,7 @@ def _named_server(observed: Observation, address: str) -> ServerView:
 
 
 def _best_replica(observed: Observation, state: State) -> ServerView:
-    current = state.group.choice.run_id if state.group else ""
+    current = chosen_run_id(state)
     eligible = choice.eligible_servers(observed, state)
     view = choice.best_of(view for view in eligible if view.run_id != current and not view.is_backup)
     if view is None:

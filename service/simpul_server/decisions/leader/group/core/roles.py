@@ -57,6 +57,11 @@ def chosen_view(views: Collection[ServerView], state: State) -> ServerView | Non
     return next((view for view in views if (view.address, view.run_id) == (choice.address, choice.run_id)), None)
 
 
+def chosen_run_id(state: State) -> str:
+    """The run id of the chosen process; empty before the first choice."""
+    return state.group.choice.run_id if state.group else ""
+
+
 def has_changed_since_choice(chosen: ServerView, state: State) -> bool:
     """Whether the chosen process no longer has the data for which it was chosen.
 
