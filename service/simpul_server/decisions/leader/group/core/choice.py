@@ -1,4 +1,9 @@
-"""Chooses the primary: an eligible server, or else the best copy once no better one can come back."""
+"""Chooses the primary: an eligible server, or else the best copy once no better one can come back.
+
+Usually a complete replica is still running, and `best_eligible` returns it. After a power cut, every server has a new
+run id, so none is eligible. Each has loaded some state from its disk, and the *best copy* is the one with the most
+progress. A silent server may have more, so the leader then waits for it.
+"""
 
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
@@ -52,7 +57,7 @@ def next_primary(observed: Observation, state: State) -> ServerView:
 
 
 def best_server(observed: Observation, state: State) -> ServerView:
-    """The same, but it may have `replica-priority 0`."""
+    """Like `next_primary`, but the result may be a backup, which only an operator may promote."""
     if state.group is None or not state.generation:
         return _first_primary(observed, state)
     if state.is_promoting and state.group.choice.accepts_loss:
@@ -70,16 +75,19 @@ def command_for(view: ServerView, observed: Observation, state: State, *, accept
     """The decision that makes this server the primary. It has no effect if the log changes before it is applied."""
     is_complete = view in eligible_servers(observed, state)
     choice = Choice(view.address, view.run_id, view.replication_id, view.progress, is_complete, accepts_loss)
-    judged = (other for other in (observed.views if accepts_loss else [view]) if has_own_data(other, state))
-    highest_generation = max((other.progress.generation for other in judged), default=0)
+    # The next generation must be above that of the data which is kept, and of all data that an operator gives up.
+    kept_or_given_up = _with_own_data(observed.views if accepts_loss else [view], state)
+    highest_generation = max((other.progress.generation for other in kept_or_given_up), default=0)
     is_any_absent = bool(_absent(observed, observed.addresses))
+    # A log from a backup may call a server complete, although an absent one has taken writes since.
+    may_miss_writes = not is_complete or (is_any_absent and not observed.has_used_primary)
     return ChoosePrimary(
         state.generation,
         state.in_sync_index,
         choice,
         was_replica=not view.is_primary,
         highest_generation=highest_generation,
-        may_miss_writes=not is_complete or (is_any_absent and not observed.has_used_primary),
+        may_miss_writes=may_miss_writes,
     )
 
 
@@ -94,8 +102,12 @@ def eligible_servers(observed: Observation, state: State) -> list[ServerView]:
 
 
 def _confirmed_by_data(eligible: list[ServerView], observed: Observation, state: State) -> list[ServerView]:
-    """The log may be from a backup, and name a replica that has left the set since. So that replica must also have the
-    best copy, among so many servers that one of them has confirmed the last acknowledged write."""
+    """Those of `eligible` whose data confirms what the log says of them.
+
+    The log may be from a backup, and name a replica that has left the set since. So that replica must also have the
+    best copy. Each acknowledged write is on the primary and on the minimum of replicas. So if at most that minimum of
+    servers is absent or outdated, one of the rest has the last write.
+    """
     current = _with_current_data(observed, state)
     if len(observed.addresses) - len(current) > minimum_of(state):
         return []
@@ -103,8 +115,11 @@ def _confirmed_by_data(eligible: list[ServerView], observed: Observation, state:
 
 
 def _with_current_data(observed: Observation, state: State) -> list[ServerView]:
-    own = (view for view in observed.views if has_own_data(view, state))
-    return [view for view in own if view.progress.generation >= state.generation]
+    return [view for view in _with_own_data(observed.views, state) if view.progress.generation >= state.generation]
+
+
+def _with_own_data(views: Iterable[ServerView], state: State) -> list[ServerView]:
+    return [view for view in views if has_own_data(view, state)]
 
 
 def best_eligible(observed: Observation, state: State) -> ServerView | None:
@@ -127,19 +142,21 @@ def best_of(eligible: Iterable[ServerView]) -> ServerView | None:
 def _best_copy(observed: Observation, state: State) -> ServerView:
     """All that were eligible have restarted or are silent. A silent one may have writes that no other server has.
     So may a replica that was joining the set, because writes waited for it."""
-    own = [view for view in observed.views if has_own_data(view, state)]
+    own = _with_own_data(observed.views, state)
     if all(is_owned_by_another(view, state) for view in own):
         require_no_other_owner(observed.views, state)  # as after a restore of that cluster's backup
     current = {view.address for view in _with_current_data(observed, state)}
     former = _formerly_eligible(observed, state)
     joining = {replica.address for in_sync in state.in_sync for replica in in_sync.replicas} & set(observed.addresses)
-    needed = former | joining if former & current else observed.addresses
+    # Unless a formerly eligible server is known to be back with current data, any server may have the best copy.
+    needed = (former | joining) if former & current else observed.addresses
     if absent := _absent(observed, needed):
         raise NoChoice(
             f"no server that responds is known to have all acknowledged writes. Bring back {_listed(absent)}. "
             f"{_OVERRIDE}"
         )
     _require_kept_data(observed, state, former, current)
+    # If a server is still at the log's generation and another is beyond it, each may have writes that the other lacks.
     if is_log_outdated(own, state) and any(view.progress.generation == state.generation for view in own):
         raise NoChoice(
             f"the Raft log is older than some data, so the copies may have diverged: {describe_progress(own)}. "
@@ -181,16 +198,21 @@ def _complete_addresses(state: State) -> set[str]:
 def _require_kept_data(observed: Observation, state: State, former: set[str], current: set[str]) -> None:
     """Raises NoChoice unless a server that was eligible is sure to have come back with its volume.
 
-    `current` are the addresses with data of the log's generation. Any other server may have a wrong volume, and the
-    right one may come back. If `former` is not known, it is enough that too few servers are outdated to be all of them.
+    Suppose that the eligible servers start with empty volumes by mistake. An outdated replica would have the best copy,
+    and promoting it would lose writes that the right volumes still have.
+
+    `current` are the addresses with data of the log's generation, and `former` is from `_formerly_eligible`. If
+    `former` is not known, counting is enough: if fewer servers are outdated than were eligible, an eligible one is
+    current.
     """
     assert state.group is not None  # noqa: S101 - otherwise it is the first start
     choice, candidates = state.group.choice, former or set(observed.addresses)
-    own = {view.address: view for view in observed.views if has_own_data(view, state)}
+    own = {view.address: view for view in _with_own_data(observed.views, state)}
     # A complete replica at another address may be no server of the group, such as one that serves backups.
     eligible_count = min(1 + len(_complete_addresses(state) & candidates), len(candidates))
     is_one_current = len(candidates - current) < eligible_count
-    least_generation = choice.progress[0] if state.is_promoting else state.generation
+    generation_at_choice, _ = choice.progress
+    least_generation = generation_at_choice if state.is_promoting else state.generation
     has_chosen_kept_data = choice.address in own and own[choice.address].progress.generation >= least_generation
     if not (is_one_current or has_chosen_kept_data):
         raise NoChoice(
@@ -235,14 +257,16 @@ def require_no_other_owner(views: Iterable[ServerView], state: State) -> None:
 
 
 def _first_rank(view: ServerView) -> int:
-    """A running primary with replicas stays. One without any is used only for its data, as it lacks START_OPTION."""
+    """The order of preference, lowest first: a primary that is in use, an unassigned server, an empty primary without
+    replicas, and a replica. The empty primary comes late because it lacks START_OPTION."""
     if view.is_primary:
         return 0 if view.active_replicas or view.has_keys else 2
     return 1 if view.is_unassigned else 3
 
 
 def _is_copy_of(view: ServerView, source: ServerView, state: State) -> bool:
-    """Whether `source` has all that counts of what `view` has."""
+    """Whether `view` may be overwritten from `source`: that is the same process, or this cluster's accepted primary, or
+    the primary from which `view` has replicated all its data."""
     if view.run_id == source.run_id:
         return True
     if not source.is_primary:

@@ -24,16 +24,21 @@ def eligible_run_ids(state: State) -> set[str]:
 
 
 def has_own_data(view: ServerView, state: State) -> bool:
-    """Whether its data has the mark of this cluster, or of one that this cluster has adopted."""
+    """Whether its data has this cluster's id, or that of a lost cluster which an operator *adopted* for this one."""
     return view.cluster_id == state.cluster_id or view.cluster_id in state.adopted
 
 
 def is_owned_by_another(view: ServerView, state: State) -> bool:
+    """Whether another cluster manages its role. The data of several clusters can share a server, but only one of them
+    is the owner."""
     return view.owner not in ("", state.cluster_id, *state.adopted)
 
 
 def is_newer_than_log(view: ServerView, state: State) -> bool:
-    """Whether its data is of a generation that the log does not know, as when the nodes' folders are from a backup."""
+    """Whether its data is of a generation that the log does not know, as when the nodes' folders are from a backup.
+
+    A view's `progress` says how recent its data is: the generation of its fence, and then the barrier's rounds.
+    """
     return view.cluster_id == state.cluster_id and view.progress.generation > state.highest_generation
 
 
@@ -43,8 +48,8 @@ def is_log_outdated(views: Iterable[ServerView], state: State) -> bool:
 
 
 def is_self_appointed(view: ServerView, state: State) -> bool:
-    """Whether it is a primary that the log has never chosen. It has started without the option that makes it
-    unassigned, or was promoted by hand."""
+    """Whether it is a primary that the log has never chosen. It was promoted by hand, or has started without
+    START_OPTION, the command-line option that makes a server start unassigned."""
     return view.is_primary and not (state.group and view.run_id in state.group.chosen_run_ids)
 
 

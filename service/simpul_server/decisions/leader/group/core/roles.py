@@ -33,20 +33,25 @@ class RoleChange(NamedTuple):
 
 
 def next_changes(views: Collection[ServerView], state: State) -> list[RoleChange]:
-    """The changes of the first unfinished step. `views` are of the servers that respond, and are not loading."""
+    """The changes of the first unfinished step. `views` are of the servers that respond, and are not loading.
+
+    The role of the chosen server shows how far the work has come, so the steps are tested from the last to the first.
+    """
     chosen = chosen_view(views, state)
     if chosen is None or has_changed_since_choice(chosen, state):
         return []
     if is_owned_by_another(chosen, state) or is_log_outdated(views, state):
         return []
     others = [view for view in views if view.run_id != chosen.run_id]
-    if chosen.is_primary:
-        astray = (view for view in others if view.follows != chosen.address)
-        return [RoleChange(view, chosen.address) for view in astray if not why_unused(view, chosen, state)]
-    if chosen.is_unassigned:
+    if chosen.is_primary:  # step 4
+        not_following = (view for view in others if view.follows != chosen.address)
+        return [RoleChange(view, chosen.address) for view in not_following if not why_unused(view, chosen, state)]
+    if chosen.is_unassigned:  # step 3
         return [RoleChange(chosen, "")]
-    running = [view for view in others if is_eligible(view, state) and not view.is_unassigned]
-    return [RoleChange(view, UNASSIGNED) for view in running or [chosen]]
+    still_assigned = [view for view in others if is_eligible(view, state) and not view.is_unassigned]
+    if not still_assigned:  # step 2
+        return [RoleChange(chosen, UNASSIGNED)]
+    return [RoleChange(view, UNASSIGNED) for view in still_assigned]  # step 1
 
 
 def chosen_view(views: Collection[ServerView], state: State) -> ServerView | None:
@@ -71,13 +76,17 @@ def has_changed_since_choice(chosen: ServerView, state: State) -> bool:
     assert state.group is not None  # noqa: S101 - a server was chosen
     choice = state.group.choice
     if chosen.is_primary:
-        # Its first replica can give it new ids. Once it serves, the generations notice what it loses.
+        # A primary's replication id can change when its first replica connects, so only its progress is compared. Once
+        # a generation has accepted it, the checks of the fences notice a loss instead.
         return state.is_promoting and chosen.progress < choice.progress
     return chosen.is_loading or choice.replication_id not in chosen.replication_ids or chosen.progress < choice.progress
 
 
 def why_unused(view: ServerView, primary: ServerView, state: State) -> str:
-    """Why a server must not be pointed at the primary, and what to do; empty if it may."""
+    """Why a server must not be pointed at the primary, and what to do; empty if it may.
+
+    Either its data must be kept, or it may lack START_OPTION, and would come back as a primary after a restart.
+    """
     if reason := why_kept(view, primary, state):
         return reason
     if is_self_appointed(view, state):
@@ -104,7 +113,10 @@ def why_kept(view: ServerView, primary: ServerView, state: State) -> str:
 
 
 def _has_missed_writes(view: ServerView, state: State) -> bool:
-    """Whether it was away when the best copy was chosen, and has turned out to be better."""
+    """Whether it was away when the best copy was chosen, and has turned out to be better.
+
+    `recoveries` are the choices that may have missed writes, each with the progress of the chosen server.
+    """
     recoveries = state.group.recoveries if state.group else ()
     return any(
         view.progress > recovery.progress and view.progress.generation <= recovery.generation for recovery in recoveries
