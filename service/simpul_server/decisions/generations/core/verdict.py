@@ -44,7 +44,7 @@ class Fences(NamedTuple):
     regressed: tuple[Finding, ...]
     """Those that are older than what this leader has seen in the same partition."""
     unexplained: Mapping[Partition, Finding]
-    """Those that show a loss, unless the partition never had the current fence."""
+    """The other findings of a missing fence, or of one from another generation. `judge` decides if they show a loss."""
 
 
 class Observation(NamedTuple):
@@ -55,7 +55,8 @@ class Observation(NamedTuple):
     origin: Origin
     fences: Fences
     unchanged: Collection[Partition] = ()
-    """The unexplained partitions that match the findings which a leader stored before the current generation."""
+    """Those of `fences.unexplained` that never got the current fence. They still match the findings that a leader
+    stored in Redis before it proposed the current generation."""
     may_be_unreached: bool = False
     """Whether that leader could not reach all partitions."""
     has_token_rollback: bool = False
@@ -74,7 +75,8 @@ class Verdict(NamedTuple):
     is_unfenced: bool = False
     """Whether a partition is known not to have got the fence of the current generation."""
     is_fence_ambiguous: bool = False
-    """Whether a partition has an older fence, and may or may not have had the current one."""
+    """Whether a partition has an older fence, and the leader that began this generation may not have reached it. It may
+    also have had the current fence, and lost it."""
     clock_jump_ms: int | None = None
     """How far its clock has jumped forwards, if it has."""
 
@@ -102,7 +104,7 @@ class Verdict(NamedTuple):
 
     @property
     def is_intact(self) -> bool:
-        """Whether there is no loss to report."""
+        """Whether there is no loss to report to the operator. The holds may be restored all the same."""
         origin = self.origin
         was_in_sync = origin.was_complete or origin.lacks_only_renewals
         has_kept_data = not origin.is_new or was_in_sync or origin.was_added or origin.was_restarted_cleanly
@@ -165,15 +167,23 @@ def compare_fences(findings: Mapping[Partition, Finding], records: Records, deci
 
 
 def _is_expected(finding: Finding, record: PartitionRecord, decided_generation: int) -> bool:
-    """Whether the partition was not fenced since this leader raised the generation. Then that generation covers
-    whatever it has lost. After a lost reply, only an older fence proves that; a missing one does not."""
+    """Whether the partition still awaits the fence of a generation that this leader has begun. That generation then
+    covers whatever it has lost.
+
+    Suppose that the reply to the installation was lost. The partition may have got the fence, issued tokens, and then
+    been emptied. So after a lost reply, an older fence is expected, but a missing one is not.
+    """
     if not record.awaits_fence or finding.generation >= decided_generation:
         return False
     return record.installation is Installation.PENDING or finding.generation > 0
 
 
 def _origin_in_group(primary: Incarnation, state: State, choice: Choice, *, was_restarted_cleanly: bool) -> Origin:
-    """The choice says what the process had. It may be the old primary, or have followed one whose promotion failed."""
+    """In a replication group, the leader's choice records whether the process had every acknowledged write.
+
+    The in-sync set alone would not show that: the process may be the old primary itself, or have followed a server
+    whose promotion failed.
+    """
     replication_ids = (primary.earlier_replication_id, primary.replication_id)  # the latter if it was promoted before
     is_chosen = primary.run_id == choice.run_id and choice.replication_id in replication_ids
     members = [replica for in_sync in state.in_sync for replica in in_sync.replicas if replica.run_id == primary.run_id]
