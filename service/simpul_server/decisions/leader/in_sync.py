@@ -23,7 +23,7 @@ import msgspec
 
 from simpul_server.decisions.decide import Decisions
 from simpul_server.decisions.leader.backup_replicas import backup_run_ids, without_spare_backups
-from simpul_server.decisions.leader.group.core.membership import first_sets
+from simpul_server.decisions.leader.group.core.first_sets import first_sets
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.leader.replica_removal import RemovalCheck
 from simpul_server.decisions.leader.replica_watch import ReplicaWatch

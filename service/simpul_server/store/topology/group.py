@@ -72,7 +72,7 @@ class Group:
             self.follow_again()
 
     def follow_again(self) -> None:
-        """The same after a change of roles, which the log does not show."""
+        """Repeats `follow`, because the chosen server may have become usable without a decision in the log."""
         self.follow(self._address, self._cluster_id)
 
     async def survey(self, timeout_s: float) -> dict[str, ServerView | Exception]:

@@ -21,7 +21,8 @@ _CONFIRMING_LAGS = ("lag=0", "lag=1")
 class Progress(NamedTuple):
     """How recent a copy of the data is. Unlike a replication offset, this is part of the data, and survives a restart.
 
-    Each acknowledged write precedes a round of the barrier. So a copy has all that one with less progress has.
+    Each acknowledged write precedes a round of the barrier. So a copy has every acknowledged write that a copy with
+    less progress has.
     """
 
     generation: int = 0
@@ -38,7 +39,7 @@ class Marks(NamedTuple):
     fence: str = ""
     rounds: str = ""
     owner: str = ""
-    in_sync: str = ""
+    published_in_sync: str = ""
 
 
 class ServerView(NamedTuple):
@@ -121,7 +122,7 @@ def view_of(
         cluster_id=marks.cluster_id,
         progress=Progress(generation_of(marks.fence), int(marks.rounds) if marks.rounds.isdecimal() else 0),
         owner=marks.owner,
-        published_in_sync=marks.in_sync,
+        published_in_sync=marks.published_in_sync,
         version=f"{product} {info.get(f'{product}_version', '')}",
         is_loading=is_loading,
         is_linked=info.get("master_link_status") == "up",

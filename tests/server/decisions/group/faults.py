@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator
 from functools import partial
 
-from simpul_server.decisions.leader.group.core.order import command_for_order
+from simpul_server.decisions.leader.group.core.operator_order import command_for_order
 from simpul_server.decisions.replicated.commands import ReleaseGroup
 from simpul_server.errors import SimpulError
 from tests.server.decisions.group.model import (

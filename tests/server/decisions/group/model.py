@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from simpul_server.decisions.leader.group.core import choice, membership, roles, triggers
+from simpul_server.decisions.leader.group.core import choice, first_sets, roles, triggers
 from simpul_server.decisions.leader.group.core.choice import NoChoice, Observation
 from simpul_server.decisions.replicated import rules
 from simpul_server.decisions.replicated.commands import (
@@ -327,7 +327,7 @@ class World(NamedTuple):
         ):
             return None
         replicas = tuple(map(_member, self.replicas_of(primary)))
-        sets = membership.first_sets([InSync(primary.run_id, primary.replication_id, replicas, self.minimum)], state)
+        sets = first_sets.first_sets([InSync(primary.run_id, primary.replication_id, replicas, self.minimum)], state)
         if sets is None:
             return None
         number = max(state.highest_generation, generation_in(primary.data)) + 1

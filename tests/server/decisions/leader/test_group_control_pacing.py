@@ -25,7 +25,7 @@ async def test_lost_connection_causes_no_busy_loop_while_passes_wait_for_reports
     """Only a pass replaces the lost connection, so until then its event stays set."""
     is_lost = asyncio.Event()
     is_lost.set()
-    watch = Mock(losses=lambda: [is_lost.wait()])
+    watch = Mock(disconnections=lambda: [is_lost.wait()])
     monkeypatch.setattr(control, "Failover", Mock(return_value=SimpleNamespace(watch=watch)))
     member = Mock()
     member.machine.state.group = None

@@ -6,7 +6,7 @@ import logging
 from math import inf
 
 from simpul_server.decisions.leader.group.core.choice import NoChoice, OwnedByAnother
-from simpul_server.decisions.leader.group.core.order import command_for_order
+from simpul_server.decisions.leader.group.core.operator_order import command_for_order
 from simpul_server.decisions.leader.group.core.roles import chosen_view
 from simpul_server.decisions.leader.group.failover import Failover
 from simpul_server.decisions.leader.group.peers import Peers
@@ -74,8 +74,9 @@ class GroupControl(background.Daemon, work="failing Redis over"):
                 lacks_primary = self.is_failing_over or self._member.machine.state.group is None
                 is_urgent = lacks_primary and not self.notice.blocker
                 pause_s = RETRY_S if is_urgent else background.until_beat_s(PASS_EVERY_S)
-                losses = failover.watch.losses() if has_reports else []  # only a pass replaces a lost connection
-                await background.first_of((runner.changed(), *losses), pause_s)
+                # Only a pass replaces a lost connection. Without one, its event would end every pause at once.
+                disconnections = failover.watch.disconnections() if has_reports else []
+                await background.first_of((runner.changed(), *disconnections), pause_s)
         finally:
             self._failover, self.notice, self._blocked_since_s = None, LeaderNotice(), inf
             failover.watch.close()

@@ -93,7 +93,7 @@ class Watch:
         """The ids of the other clusters whose leaders were connected to a server before this one."""
         return {cluster_id for connection in self._open_connections() for cluster_id in connection.other_clusters}
 
-    def losses(self) -> list[Awaitable[object]]:
+    def disconnections(self) -> list[Awaitable[object]]:
         """An event for each server that responds. It fires when the connection ends, as in a crash."""
         servers = self._servers.values()
         return [server.connection.is_lost.wait() for server in servers if server.connection and server.view]

@@ -21,8 +21,8 @@ FALSE_ALARM_FACTOR = 2
 FALSE_ALARM_S = 600.0
 """How long a false alarm counts."""
 FULL_COPY_FACTOR = 5
-"""The same if writes would have to wait for a full copy after a failover. Otherwise each stall could cause a copy, and
-each copy a stall."""
+"""The primary may be silent so many times longer if writes would have to wait for a full copy after a failover.
+Otherwise each stall could cause a copy, and each copy a stall."""
 
 
 class Trigger(Enum):
