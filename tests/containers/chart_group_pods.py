@@ -221,6 +221,10 @@ class TestMove:
                 previous.wait_for(f"kubectl logs {server} -c redis", "volume is of a replication group")
             stop_all_pods(previous)
             previous.run(f"FAILOVER=simpul\n{CHANGE_FAILOVER}")
+            copies = previous.wait_for_status("several servers have data of their own.*?Empty")
+            progress = re.findall(r"(\S+):6379 has generation (\d+), round (\d+)", copies)
+            best, _, _ = max(progress, key=lambda found: (int(found[1]), int(found[2])))
+            previous.run(NAME_PRIMARY.replace("$NAME-redis-0", best))
             wait_until_in_sync(previous)
 
     def test_release_moves_back_to_sentinel(self, previous: Namespace) -> None:
