@@ -19,9 +19,9 @@ from simpul.api_types import (
     PublishMessage,
     PutValue,
 )
-from simpul.common.argument_names import explains_arguments
+from simpul.common.arguments.argument_names import explains_arguments
+from simpul.common.arguments.require_list import require_list
 from simpul.common.payload import encode
-from simpul.common.require_list import require_list
 from simpul.common.seconds import Seconds, to_ms
 from simpul.lock.hold import Hold
 from simpul.queue.hints import log_publish_warning

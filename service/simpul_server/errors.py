@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from typing import Any, ClassVar, Literal
 
-from simpul.common.shell_command import quoted
+from simpul.common.output.shell_command import quoted
 
 Retry = Literal["no", "later", "same-id"]
 

@@ -8,7 +8,8 @@ from weakref import WeakKeyDictionary
 
 import pytest
 from simpul import AsyncSimpul, around_every_job
-from simpul.common import decorator_order, warn_once
+from simpul.common import warn_once
+from simpul.common.arguments import decorator_order
 from simpul.worker import hooks
 
 from tests.client.either_client import done, for_client, run_next_job

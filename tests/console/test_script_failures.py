@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import Page, expect
-from simpul.common.terminal_text import CONTROL, escaped
+from simpul.common.output.terminal_text import CONTROL, escaped
 
 from tests.console.helpers import add_dead_letters, confirm, open_page
 from tests.console.locators import stuck

@@ -16,7 +16,7 @@ from simpul.api_types import GET_MANY_MAX, GetRequest
 from simpul.cache.cache_calls import Read
 from simpul.cache.reader import CacheReader
 from simpul.common.clock import steady_s
-from simpul.common.next_iteration import next_iteration
+from simpul.common.host.next_iteration import next_iteration
 from simpul.error import NoAnswer, SimpulError
 from simpul.transport import tracing
 from simpul.transport.call import Flow, Result

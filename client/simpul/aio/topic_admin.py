@@ -9,7 +9,7 @@ from typing import IO, Any, Generic, cast
 
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.aio.lock import Function
-from simpul.common.argument_names import explains_arguments
+from simpul.common.arguments.argument_names import explains_arguments
 from simpul.common.payload import Data
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.common.warn_once import warn_once

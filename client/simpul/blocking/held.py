@@ -8,7 +8,7 @@ from contextlib import suppress
 from simpul.blocking.base_client import BaseClient
 from simpul.blocking.deadline_event import DeadlineEvent
 from simpul.blocking.threads import Timer
-from simpul.common.argument_names import explains_arguments
+from simpul.common.arguments.argument_names import explains_arguments
 from simpul.common.clock import steady_s
 from simpul.common.process import start_thread
 from simpul.common.seconds import Seconds, to_seconds

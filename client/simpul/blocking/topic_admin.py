@@ -10,7 +10,7 @@ from typing import IO, Any, Generic, cast
 
 from simpul.blocking.base_client import BaseClient
 from simpul.blocking.lock import Function
-from simpul.common.argument_names import explains_arguments
+from simpul.common.arguments.argument_names import explains_arguments
 from simpul.common.payload import Data
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.common.warn_once import warn_once

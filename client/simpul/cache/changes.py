@@ -10,8 +10,8 @@ import msgspec
 from simpul.api_types import FILL_S_MAX, GET_MANY_MAX, ChangedValues, WaitForValuesRequest
 from simpul.cache.cache_calls import Entry
 from simpul.common.clock import steady_s
+from simpul.common.payload.unfit_items import raising_item, value_or_error
 from simpul.common.seconds import Seconds, seconds_to_wait, to_ms
-from simpul.common.unfit_items import raising_item, value_or_error
 from simpul.transport.call import Call, Flow, call
 
 

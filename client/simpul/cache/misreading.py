@@ -15,7 +15,7 @@ import msgspec
 from simpul.common.cached_property import cached_property
 from simpul.common.payload import decode, encode
 from simpul.common.payload.declarations import Declaration
-from simpul.common.value_changes import Difference, differences, fields_of, is_equal, is_record, part_at
+from simpul.common.payload.value_changes import Difference, differences, fields_of, is_equal, is_record, part_at
 
 _ANNOTATE = "Results are stored as JSON, so annotate a return type that restores them unambiguously"
 

@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any, TypeVar
 import click
 
 from simpul.cli.output import echo
+from simpul.common.arguments.spelling import misspelt_variables
 from simpul.common.seconds import duration_s
-from simpul.common.spelling import misspelt_variables
 
 if TYPE_CHECKING:
     from ssl import SSLContext

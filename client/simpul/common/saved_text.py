@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from itertools import chain
 from pathlib import Path
 
-from simpul.common.copyable_error import reduce_without_init
+from simpul.common.exceptions.copyable_error import reduce_without_init
 
 MARK = "\ufeff"
 """The byte order mark."""

@@ -9,7 +9,7 @@ from itertools import islice
 from traceback import walk_tb
 from types import FrameType
 
-from simpul.common.error_chain import error_chain
+from simpul.common.exceptions.error_chain import error_chain
 
 _STOP_SIGNALS = [
     getattr(signal, name) for name in ("SIGTERM", "SIGINT", "SIGHUP", "SIGQUIT", "SIGBREAK") if hasattr(signal, name)

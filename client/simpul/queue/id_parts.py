@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from simpul.common.require_list import require_list
+from simpul.common.arguments.require_list import require_list
 from simpul.error import SimpulError
 from simpul.transport.earlier_attempts import restate_effect
 

@@ -10,8 +10,8 @@ from typing import NamedTuple
 import msgspec
 
 from simpul.api_types import Rerun, RerunRequest
+from simpul.common.arguments.require_list import require_list
 from simpul.common.moment import moment
-from simpul.common.require_list import require_list
 from simpul.errors import NotFound
 from simpul.queue.hints import Hints
 from simpul.queue.message import Source

@@ -15,8 +15,8 @@ from simpul import api_types
 from simpul.api_types import Scheduled, ScheduleRequest, Unscheduled, UnscheduleRequest
 from simpul.common.moment import moment
 from simpul.common.payload import encode
+from simpul.common.payload.unfit_items import raising_item, value_or_error
 from simpul.common.seconds import to_ms
-from simpul.common.unfit_items import raising_item, value_or_error
 from simpul.common.warn_once import warn_once
 from simpul.errors import FieldInvalid, ScopeMissing
 from simpul.queue.cron import normalised

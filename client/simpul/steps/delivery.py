@@ -23,7 +23,7 @@ from typing import cast
 import msgspec
 
 from simpul.api_types import RunJournal, StepsRequest
-from simpul.common.tracebacks import free_locals
+from simpul.common.exceptions.tracebacks import free_locals
 from simpul.error import AlreadyDone, JobCancelled, SimpulError
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory
 from simpul.queue.failure import MisfitRetry, Reject, Retry, described

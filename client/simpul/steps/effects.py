@@ -10,8 +10,8 @@ from functools import partial
 from typing import Any, Generic, NamedTuple
 
 from simpul.common.clock import steady_s
-from simpul.common.next_iteration import next_iteration
-from simpul.common.own_threads import in_own_thread
+from simpul.common.host.next_iteration import next_iteration
+from simpul.common.host.own_threads import in_own_thread
 from simpul.tasks.runtime_client import RuntimeClient, is_async_client
 from simpul.transport.call import Flow, Result
 from simpul.transport.flow_driver import Sleep

@@ -13,7 +13,7 @@ import msgspec
 from simpul.api_types import Step, StepFailure
 from simpul.common.payload import decode
 from simpul.common.payload.sdk_models import has_sdk_model, is_sdk_model
-from simpul.common.value_changes import is_equal, warn_of_change, warn_of_lost_record
+from simpul.common.payload.value_changes import is_equal, warn_of_change, warn_of_lost_record
 from simpul.error import StepFailed
 from simpul.queue.failure import Reject
 from simpul.steps import sdk_results

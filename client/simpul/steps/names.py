@@ -9,7 +9,7 @@ from collections.abc import Iterable
 import msgspec
 
 from simpul.api_types import STEPS_MAX, Step
-from simpul.common.require_list import require_list
+from simpul.common.arguments.require_list import require_list
 from simpul.queue.failure import Reject
 from simpul.steps.activities import WAIT_FOR_ANY, Activity
 from simpul.steps.entries import kind_of

@@ -6,7 +6,7 @@ import asyncio
 from enum import StrEnum, auto
 from typing import Any, Literal, TypeVar
 
-from simpul.common.tracebacks import free_locals
+from simpul.common.exceptions.tracebacks import free_locals
 
 
 class Phase(StrEnum):

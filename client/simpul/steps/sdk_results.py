@@ -8,7 +8,7 @@ import msgspec
 
 from simpul.common.payload import decode
 from simpul.common.payload.sdk_models import decode_or_construct, encode_all_fields, encode_set_fields, is_sdk_model
-from simpul.common.value_changes import differences
+from simpul.common.payload.value_changes import differences
 
 MISMATCH_ADVICE = "annotate the full type, as in -> ParsedChatCompletion[City], or return a dict"
 

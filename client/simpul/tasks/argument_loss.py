@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping
 from enum import Enum
 from typing import Any
 
-from simpul.common.orm_rows import LOAD_ADVICE, unloaded_columns
-from simpul.common.value_changes import fields_of, first_change
+from simpul.common.payload.orm_rows import LOAD_ADVICE, unloaded_columns
+from simpul.common.payload.value_changes import fields_of, first_change
 
 __all__ = ["first_change", "is_plain", "losses"]
 

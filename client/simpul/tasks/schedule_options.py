@@ -5,8 +5,8 @@ from __future__ import annotations
 import logging
 
 from simpul.api_types import Schedule, ScheduleRequest
+from simpul.common.output.shell_command import shell_command
 from simpul.common.payload import decode
-from simpul.common.shell_command import shell_command
 from simpul.common.warn_once import warn_once
 from simpul.tasks.functions import TaskCall, decode_task_call
 

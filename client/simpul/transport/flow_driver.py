@@ -8,7 +8,7 @@ from typing import Any, NamedTuple, Protocol
 
 import msgspec
 
-from simpul.common.cancellation import shielded
+from simpul.common.host.cancellation import shielded
 from simpul.error import SimpulError
 from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Concurrently, Effect, Flow, Reply, Result
 

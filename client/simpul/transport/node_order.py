@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from simpul.common.clock import steady_s
-from simpul.common.own_random import random
+from simpul.common.host.own_random import random
 from simpul.common.process import ProcessLocal
 
 DEMOTED_S = 600.0

@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping
 from contextlib import AbstractAsyncContextManager, AbstractContextManager
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from simpul.common.decorator_order import registered_by
-from simpul.common.function_checks import finished
+from simpul.common.arguments.decorator_order import registered_by
+from simpul.common.arguments.function_checks import finished
 
 if TYPE_CHECKING:
     from simpul.steps.running_job import RunningJob

@@ -9,7 +9,7 @@ from functools import partial
 from typing import NamedTuple, TypeVar
 
 from simpul import api_types
-from simpul.common.shell_command import shell_command
+from simpul.common.output.shell_command import shell_command
 from simpul.error import SimpulError
 from simpul.queue import schedules
 from simpul.queue.cron import normalised

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from simpul.common.tracebacks import place
+from simpul.common.exceptions.tracebacks import place
 from simpul.queue.failure import encodable, text_of
 
 _FRAMES_MAX = 100

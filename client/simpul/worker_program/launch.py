@@ -9,7 +9,7 @@ import subprocess
 import sys
 from collections.abc import Mapping
 
-from simpul.common.frozen_program import is_frozen
+from simpul.common.host.frozen_program import is_frozen
 from simpul.worker_program import guardian
 from simpul.worker_program.child import main as run_child
 

@@ -8,7 +8,7 @@ from urllib.parse import parse_qsl
 
 import click
 from click.core import ParameterSource
-from simpul.common.shell_command import quoted
+from simpul.common.output.shell_command import quoted
 
 from simpul_server.cli.common import Failure, Misuse, OperatorCommand, checked_redis_url
 from simpul_server.cli.host.redis_setup import DEFAULT_MAXMEMORY

@@ -10,8 +10,8 @@ from typing import Any, TypeVar
 
 import click
 from simpul.cli.options import Seconds
-from simpul.common.shell_command import shell_command
-from simpul.common.terminal_text import escaped
+from simpul.common.output.shell_command import shell_command
+from simpul.common.output.terminal_text import escaped
 
 from simpul_server.cli.common import Failure, Misuse, OperatorGroup, note
 from simpul_server.cli.node_requests import Node, NodeAway, NotANode, Refusal, node_option

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import click
 from cryptography import x509
-from simpul.common.shell_command import quoted
+from simpul.common.output.shell_command import quoted
 
 from simpul_server.cli.common import Failure, note
 from simpul_server.tls import private_authority

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime
 
 import click
-from simpul.common.terminal_text import escaped
+from simpul.common.output.terminal_text import escaped
 
 
 def table(rows: Iterable[Sequence[str]]) -> list[str]:

@@ -1,7 +1,7 @@
 """Descriptions of the faults that keep the cluster from working."""
 
 import msgspec
-from simpul.common.shell_command import shell_command
+from simpul.common.output.shell_command import shell_command
 
 from simpul_server.cluster.guidance import RUNBOOK, page_about
 from simpul_server.cluster.nodes import ClusterNode

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 import msgspec
-from simpul.common.shell_command import shell_command
+from simpul.common.output.shell_command import shell_command
 
 from simpul_server.store.lua_build.lua_header import SYNTAX_ERROR
 

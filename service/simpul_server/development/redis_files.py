@@ -4,7 +4,7 @@ import re
 import subprocess
 from pathlib import Path
 
-from simpul.common.shell_command import quoted
+from simpul.common.output.shell_command import quoted
 
 _PARTS = "appendonlydir"
 """Since Redis 7, the AOF has several parts in this folder. Redis 6.2 does not look there, and would start empty."""

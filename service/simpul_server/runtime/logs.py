@@ -9,7 +9,7 @@ import sys
 from collections.abc import Mapping
 from typing import TextIO
 
-from simpul.common.journal_priority import stderr_handler
+from simpul.common.output.journal_priority import stderr_handler
 
 from simpul_server.settings.config import Config
 

@@ -3,7 +3,7 @@
 import ssl
 from collections.abc import Callable, Iterable
 
-from simpul.common.spelling import nearest
+from simpul.common.arguments.spelling import nearest
 
 _YES, _NO = ("1", "t", "true", "y", "yes", "on"), ("0", "f", "false", "n", "no", "off")
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from simpul import Simpul
-from simpul.common.spelling import is_typo_of
+from simpul.common.arguments.spelling import is_typo_of
 
 from tests.harness.nodes import forked_nodes
 

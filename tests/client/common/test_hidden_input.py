@@ -12,7 +12,7 @@ import pytest
 from pydantic import BaseModel, Field, HttpUrl, SecretStr, ValidationError, create_model, field_validator
 from pydantic_core import PydanticCustomError
 from simpul import JobFailed, Simpul, current_job
-from simpul.common.error_chain import error_chain
+from simpul.common.exceptions.error_chain import error_chain
 from simpul.common.payload import decode, encode
 
 from tests.harness.support import DEADLINE_S

@@ -11,8 +11,7 @@ from uuid import UUID, uuid4
 import pytest
 from pydantic import BaseModel, PastDate, field_validator, model_validator
 from simpul import AsyncSimpul, Simpul, current_job
-from simpul.common import orm_rows
-from simpul.common.payload import decode, encode
+from simpul.common.payload import decode, encode, orm_rows
 from sqlalchemy import JSON, Float, StaticPool, String, inspect
 from sqlalchemy.orm import DeclarativeBase, Mapped, MappedAsDataclass, defer, mapped_column
 from sqlmodel import Field, Relationship, Session, SQLModel, create_engine

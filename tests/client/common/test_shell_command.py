@@ -4,8 +4,8 @@ import subprocess
 import sys
 
 import pytest
-from simpul.common.shell_command import quoted, shell_command
-from simpul.common.terminal_text import escaped
+from simpul.common.output.shell_command import quoted, shell_command
+from simpul.common.output.terminal_text import escaped
 
 from simpul_server.error_registry import ScopeMissing
 

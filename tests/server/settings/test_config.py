@@ -3,7 +3,7 @@
 import os
 
 import pytest
-from simpul.common.spelling import misspelt_variables
+from simpul.common.arguments.spelling import misspelt_variables
 
 from simpul_server.settings.config import ConfigError, load
 from simpul_server.settings.definitions import SETTINGS, Setting

@@ -13,7 +13,7 @@ from click.core import ParameterSource
 from simpul.cli.options import json_option, url_option
 from simpul.cli.output import compact, echo, one_line
 from simpul.cli.queue_commands.queue_options import check_topic_name, counted, in_utc, subscription_option, topic_of
-from simpul.common.terminal_text import escaped
+from simpul.common.output.terminal_text import escaped
 from simpul.error import SimpulError
 
 if TYPE_CHECKING:

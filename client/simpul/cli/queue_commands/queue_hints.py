@@ -14,7 +14,7 @@ from simpul.api_types import Elsewhere
 from simpul.cli.output import echo
 from simpul.cli.queue_commands.queue_options import status_for_hint, topic_of
 from simpul.cli.queue_commands.shared_dead_letters import plan_redrive
-from simpul.common.shell_command import shell_command
+from simpul.common.output.shell_command import shell_command
 from simpul.errors import MessageUnknown
 from simpul.queue.hints import Hints, elsewhere_of
 

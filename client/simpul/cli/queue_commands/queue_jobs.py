@@ -15,7 +15,7 @@ from simpul.cli.output import as_line, compact, echo, one_line
 from simpul.cli.queue_commands.job_waits import describe_wait, explain_kick, ids_to_explain
 from simpul.cli.queue_commands.queue_dead_letters import explain_unmatched_ids, print_count
 from simpul.cli.queue_commands.queue_options import check_topic_name, in_utc, subscription_option, topic_of
-from simpul.common.spelling import is_typo_of
+from simpul.common.arguments.spelling import is_typo_of
 from simpul.error import SimpulError
 from simpul.queue.cron import step_warning
 

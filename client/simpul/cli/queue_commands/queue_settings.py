@@ -65,7 +65,7 @@ def settings(topic: str, changes: tuple[str, ...], subscription: str | None, url
 
 def _change(text: str) -> tuple[str, Any]:
     """The name and the value of a setting. The names of the HTTP API are accepted too, with milliseconds."""
-    from simpul.common.argument_names import meant_by  # noqa: PLC0415
+    from simpul.common.arguments.argument_names import meant_by  # noqa: PLC0415
     from simpul.queue.topic_settings import FIELDS  # noqa: PLC0415
 
     given, has_value, value = (part.strip() for part in text.partition("="))

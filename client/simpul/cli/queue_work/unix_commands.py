@@ -17,7 +17,7 @@ from typing import IO, NoReturn
 from simpul.cli.subprocesses import command_processes
 from simpul.cli.subprocesses.start import start_like_shell
 from simpul.common.clock import steady_s
-from simpul.common.frozen_program import is_frozen
+from simpul.common.host.frozen_program import is_frozen
 from simpul.common.warn_once import warn_once
 from simpul.worker_program import guardian
 from simpul.worker_program.processes import CANCELLED_WITHIN_S

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from simpul.common.clock import steady_s
-from simpul.common.process_table import Process, descendants_of, list_processes
+from simpul.common.host.process_table import Process, descendants_of, list_processes
 
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from simpul.cli.output import echo
-from simpul.common.shell_command import quoted
+from simpul.common.output.shell_command import quoted
 
 CANNOT_BE_RUN, NOT_FOUND = 126, 127
 """With the meaning that they have in shells."""

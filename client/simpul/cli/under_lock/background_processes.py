@@ -15,7 +15,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
-from simpul.common.process_table import Process
+from simpul.common.host.process_table import Process
 
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 

@@ -17,7 +17,7 @@ from simpul.cli.subprocesses.start import start_like_shell
 from simpul.cli.under_lock import background_processes, terminal
 from simpul.cli.under_lock.lock_exits import report
 from simpul.cli.under_lock.lock_holding import OWNER_VARIABLE
-from simpul.common.process_table import Process
+from simpul.common.host.process_table import Process
 
 assert sys.platform != "win32"  # noqa: S101 - for mypy
 

@@ -22,7 +22,7 @@ from uuid import UUID
 
 import msgspec
 
-from simpul.common.function_checks import signature_of
+from simpul.common.arguments.function_checks import signature_of
 from simpul.common.payload import plain
 
 _ADDRESSES = (IPv4Address, IPv4Network, IPv6Address, IPv6Network)

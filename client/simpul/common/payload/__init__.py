@@ -16,9 +16,9 @@ from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, get_origin
 
 import msgspec
 
-from simpul.common.orm_rows import warn_of_omissions
 from simpul.common.payload.alias_loss import warning_of_aliases
 from simpul.common.payload.hidden_input import hide_enum_value, hiding_input
+from simpul.common.payload.orm_rows import warn_of_omissions
 from simpul.common.payload.sqlmodel_decoding import converting_rows
 from simpul.common.payload.unions import Codec, Placeholder, with_placeholders
 

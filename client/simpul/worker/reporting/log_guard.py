@@ -15,7 +15,7 @@ from contextlib import contextmanager, suppress
 from functools import partial
 from typing import Any
 
-from simpul.common.terminal_text import escaped
+from simpul.common.output.terminal_text import escaped
 from simpul.queue.message import WorkerStopped
 
 _LOGGER_NAMES = ("simpul", "simpul.jobs")

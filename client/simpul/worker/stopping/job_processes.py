@@ -14,7 +14,7 @@ from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import NoReturn
 
-from simpul.common.process_table import Process, descendants_of, list_processes
+from simpul.common.host.process_table import Process, descendants_of, list_processes
 
 _SCANS_MAX = 10
 """A process of another user cannot be suspended, and may keep starting new ones."""

@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from simpul.common.shell_command import quoted
+from simpul.common.output.shell_command import quoted
 
 from simpul_server.cli.common import note
 

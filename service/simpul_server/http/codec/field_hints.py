@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import msgspec
 from msgspec import inspect as types
-from simpul.common.spelling import nearest, stem_of
+from simpul.common.arguments.spelling import nearest, stem_of
 
 from simpul_server.error_registry import FieldInvalid, FieldUnknown
 from simpul_server.errors import SimpulError

@@ -15,7 +15,7 @@ from zoneinfo import ZoneInfo
 
 import msgspec
 from cronsim import CronSim, CronSimError
-from simpul.common.spelling import nearest
+from simpul.common.arguments.spelling import nearest
 
 from simpul_server.limits import COPIED_AT_ONCE_MAX, MISSED_AFTER_MS
 from simpul_server.queue.fields import MissedTicks

@@ -8,7 +8,7 @@ import textwrap
 import traceback
 from contextlib import suppress
 
-from simpul.common.error_chain import error_chain
+from simpul.common.exceptions.error_chain import error_chain
 
 CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
 """Control characters other than tab and line feed, and the characters that reorder text."""

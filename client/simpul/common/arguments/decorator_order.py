@@ -10,7 +10,7 @@ from traceback import walk_stack
 from typing import Any, TypeVar
 from weakref import WeakKeyDictionary
 
-from simpul.common.function_checks import innermost, layers
+from simpul.common.arguments.function_checks import innermost, layers
 from simpul.common.warn_once import warn_once
 
 Function = TypeVar("Function", bound=Callable[..., Any])

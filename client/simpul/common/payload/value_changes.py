@@ -12,9 +12,9 @@ from typing import Any
 
 import msgspec
 
-from simpul.common.orm_rows import is_table_model, unloaded_columns, written_fields
 from simpul.common.payload import decode, to_json
 from simpul.common.payload.declarations import KEYS, Declaration, Step
+from simpul.common.payload.orm_rows import is_table_model, unloaded_columns, written_fields
 
 _SCALARS = (str, int, float, type(None))
 _CLOCK_TIME = re.compile(rb"\d:\d\d:\d")

@@ -7,7 +7,7 @@ from traceback import walk_tb
 from types import FunctionType, TracebackType
 from typing import Any
 
-from simpul.common.error_chain import error_chain
+from simpul.common.exceptions.error_chain import error_chain
 
 _FRAMES_MAX = 1000
 """The traceback of an exception object grows each time that it is raised."""

@@ -1,0 +1,1 @@
+"""Checks the arguments and functions that a program passes, and explains its mistakes."""

@@ -1,0 +1,1 @@
+"""Inspects, copies and passes on exceptions."""

@@ -1,0 +1,1 @@
+"""Text for terminals, shells and the journal of systemd."""
