@@ -161,3 +161,16 @@ def test_choosing_a_promoted_replica_again_counts_as_no_loss(group, node):
     other.start()
     publish(node, "after")
     assert node.get("/cluster").json["data_losses"] == []
+
+
+@pytest.mark.parametrize(
+    "command", ["CONFIG SET replica-serve-stale-data no", "ACL SETUSER default -replicaof"], ids=["stale data", "ACL"]
+)
+def test_chosen_replica_that_refuses_its_promotion_is_replaced(group, node, command):
+    publish(node, "before")
+    _, replica, _ = group.wait_until_in_sync(node)
+    replica.kept_client().execute_command(*command.split())
+    node.ok("/cluster/fail-over", address=replica.address)
+    publish(node, "after")
+    assert message_ids(node) == ["before", "after"]
+    assert node.get("/cluster").json["data_losses"] == []

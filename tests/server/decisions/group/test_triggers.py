@@ -25,6 +25,7 @@ def observing(*views):
         (Contact(PRIMARY), None),
         (Contact(PRIMARY._replace(run_id="another")), Trigger.RESTARTED),
         (Contact(None, refuses_connections=True), Trigger.REFUSES),
+        (Contact(None, refuses_commands=True), None),
         (Contact(None, silent_s=2.9), None),
         (Contact(None, silent_s=3), Trigger.SILENT),
     ],

@@ -76,8 +76,10 @@ class Watch:
 
     def contact(self, address: str) -> Contact:
         server = self._servers.get(address)
-        if server is None or isinstance(server.error, CommandRefused):
-            return Contact(None)  # a server that refuses a command is not silent
+        if server is None:
+            return Contact(None)
+        if isinstance(server.error, CommandRefused):
+            return Contact(None, refuses_commands=True)
         silent_s = max(0.0, steady_s() - server.silent_since_s)
         view = server.view if silent_s < VIEW_VALID_S else None
         return Contact(view, silent_s, is_caused_by(server.error, ConnectionRefusedError))

@@ -32,6 +32,7 @@ class Trigger(Enum):
     REFUSES = "refuses connections"
     CHANGED = "no longer has the data for which it was chosen"
     REPLACED = "was replaced after the last decision in the Raft log"
+    UNMANAGEABLE = "refuses a command of its promotion"
     SILENT = "does not respond"
     DISK_FAILED = "cannot write to its disk"
     ALONE = "has lost its replicas"
@@ -44,6 +45,7 @@ class Contact(NamedTuple):
     view: ServerView | None
     silent_s: float = 0.0
     refuses_connections: bool = False
+    refuses_commands: bool = False
 
 
 def why_lost(contact: Contact, views: Collection[ServerView], state: State, patience_s: float) -> Trigger | None:
@@ -54,6 +56,8 @@ def why_lost(contact: Contact, views: Collection[ServerView], state: State, pati
         if not contact.view.is_primary and is_log_outdated(views, state):
             return Trigger.REPLACED
         return Trigger.CHANGED if has_changed_since_choice(contact.view, state) else None
+    if contact.refuses_commands:
+        return Trigger.UNMANAGEABLE if state.is_promoting else None  # one that serves needs no command
     if contact.refuses_connections:
         return Trigger.REFUSES
     return Trigger.SILENT if contact.silent_s >= patience_s else None
