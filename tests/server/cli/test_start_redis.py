@@ -1,4 +1,7 @@
-"""The decisions of the start script. tests/cluster/redis/test_crashed_primary.py runs it with real servers."""
+"""The decisions of the start script.
+
+tests/cluster/redis/failovers/test_crashed_primary.py runs it with real servers.
+"""
 
 import subprocess
 import sys

@@ -1,6 +1,7 @@
 """Which rewrites count as the first after `CONFIG SET appendonly yes`, on a server that has run some CONFIG SET.
 
-These cases depend on how long a rewrite takes. tests/cluster/redis/test_settings_advice.py has those with real servers.
+These cases depend on how long a rewrite takes. tests/cluster/redis/checks/test_settings_advice.py has those with
+real servers.
 """
 
 import pytest

@@ -8,7 +8,7 @@ import pytest
 from simpul_server.store.connection.redis_permissions import OF_GROUP
 from tests.cluster.redis.check_command import checked
 from tests.cluster.redis.documented_user import GROUPED, Served, group_options, with_user
-from tests.cluster.redis.group_operator import message_ids, publish, simpul
+from tests.cluster.redis.group_commands.group_operator import message_ids, publish, simpul
 from tests.harness.clients.traffic import use_every_operation
 from tests.harness.manual_pages import page
 from tests.harness.redis.redis_servers import ask

@@ -5,7 +5,7 @@ from itertools import chain, repeat
 
 import pytest
 
-from tests.cluster.redis.group_operator import (
+from tests.cluster.redis.group_commands.group_operator import (
     Terminal,
     leave_only_stale_servers,
     message_ids,

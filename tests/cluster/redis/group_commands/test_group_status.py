@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from tests.cluster.redis.group_operator import leave_only_stale_servers, one_line, publish, simpul
+from tests.cluster.redis.group_commands.group_operator import leave_only_stale_servers, one_line, publish, simpul
 from tests.harness.redis.redis_servers import ask
 from tests.harness.redis.replication_group import PATIENT, replication_group
 from tests.harness.support import DEFAULT_FLAVOUR, HttpNode, cluster, wait_until, wait_until_serving
