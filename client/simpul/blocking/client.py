@@ -18,9 +18,9 @@ from simpul.blocking.task import Batch, Job, Task, batch, enqueue, fallback_task
 from simpul.blocking.topic import Topic
 from simpul.common.arguments.argument_names import explains_arguments
 from simpul.common.arguments.misread_flags import warn_of_text_for_false
+from simpul.common.arguments.require_list import NameOrNames, flattened
 
 from simpul.common.payload import Data
-from simpul.common.arguments.require_list import NameOrNames, flattened
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.lock.options import LockOptions, OnLost, ttl_seconds
 from simpul.queue import schedules, topic_admin
