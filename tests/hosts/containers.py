@@ -82,6 +82,9 @@ class Container:
         wait_until(lambda: self.boots > boots, f"{self.address} to shut down", DEADLINE_S)
         self.wait_until_booted()
 
+    def set_link(self, state: str) -> None:
+        output_of("ip", "-n", self._namespace, "link", "set", "eth0", state)
+
     def change_address(self, address: str) -> None:
         for change, value in (("del", self.address), ("add", address)):
             output_of("ip", "-n", self._namespace, "addr", change, f"{value}/24", "dev", "eth0")

@@ -101,6 +101,23 @@ def unreachable_by_ssh(host: Container) -> Iterator[None]:
         host.run("systemctl reset-failed; systemctl start ssh")
 
 
+def server_with_newest_data(site: Site) -> Container:
+    def progress() -> dict[str, tuple[int, int]]:
+        servers = site.status()["redis_group"]
+        found = {server["address"]: (server["generation"], server["rounds"]) for server in servers}
+        return found if all(generation for generation, _ in found.values()) else {}
+
+    loaded = wait_until(progress, "every server to load its data")
+    return max(site.hosts, key=lambda host: loaded[f"{host.address}:6379"])
+
+
+def wait_for_messages(site: Site, count: int) -> None:
+    """Waits until the running ledger has published so many more."""
+    log = site.folder / "ledger.log"
+    wanted = log.read_text().count("\n") + count
+    wait_until(lambda: log.read_text().count("\n") >= wanted, "further messages", 120)
+
+
 def assert_no_sentinel(site: Site) -> None:
     for host in site.hosts:
         assert (
@@ -362,7 +379,7 @@ class TestGroup(InstalledHosts):
         assert result["errors"] == 0
         with surviving_job(site, "password"):
             for host in site.hosts:
-                host.run("systemctl restart simpul-redis")
+                host.run("systemctl restart simpul-redis && simpul host start")
         for host in site.hosts:
             assert accepted_passwords(host, REDIS_PORT, "", old_password, new_password) == [new_password]
             host.run("systemctl start simpul-backup")
@@ -391,7 +408,8 @@ class TestGroup(InstalledHosts):
 
         with unreachable_by_ssh(last):
             site.type(f"! {UNDO}")
-        site.operate(f"{UNDO}{START_RESTORED}simpul redis wait")
+        site.operate(UNDO + START_RESTORED)
+        site.operate(on(server_with_newest_data(site), NAME_RESTORED))
         site.wait_until_healthy()
         assert site.as_client("simpul queue consume restored --max 5").split() == ["1", "2"]
 
@@ -433,7 +451,11 @@ class TestGroup(InstalledHosts):
             site.wait_until_healthy()
             host = site.primary()
             with site.ledger(f"a power cut of the primary's host {host.address}"):
+                wait_for_messages(site, 300)
+                host.set_link("down")  # or this machine's kernel would close the connections, as no dead host can
                 host.cut_power()
+                wait_for_messages(site, 300)
+            host.set_link("up")
             power_on_in_order([host])
 
 
