@@ -57,7 +57,8 @@ async def test_old_primary_is_demoted_when_writes_end_or_the_time_is_up(
     monkeypatch.setattr(
         roles, "next_changes", lambda views, _: [RoleChange(view, UNASSIGNED) for view in views if view.is_primary]
     )
-    failover = Failover(Mock(), Mock(), Mock(), failover_s=3, is_in_term=lambda: True)
+    member, peers = Mock(machine=Mock(state=Mock(adopted={}))), Mock(is_disputed=lambda _: False)
+    failover = Failover(member, Mock(), peers, failover_s=3, is_in_term=lambda: True)
     failover.watch = primary = WrittenPrimary(writes_s)
 
     await failover.assign_roles()
