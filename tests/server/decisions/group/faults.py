@@ -27,7 +27,7 @@ def faults(world: World) -> Iterator[Event]:
         if server.is_up:
             yield from _faults_of(world, server)
         for disk in DISKS if server.is_up else DISKS[1:]:
-            if _can_start_with(server, disk):
+            if _can_start_with(server, disk) and (disk == "current" or not _is_unchosen_primary(world, server)):
                 verb = "restarts at once" if server.is_up else "starts"
                 yield f"{server.address} {verb}, disk {disk}", partial(_started, world, server, disk)
     if world.in_flight is not None and world.late is None:
@@ -38,6 +38,13 @@ def faults(world: World) -> Iterator[Event]:
         yield "the power fails", lambda: _restarted_nodes(world._replace(servers=tuple(map(_stopped, world.servers))))
     if world.has_used_primary:
         yield "all nodes restart", partial(_restarted_nodes, world)
+
+
+def _is_unchosen_primary(world: World, server: Server) -> bool:
+    """Whether it was the primary under Sentinel, and the group has made no choice yet. The log then lacks its address,
+    so the loss of its volume cannot be told from that of a replica's."""
+    primary = world.log.primary
+    return world.log.state.group is None and primary is not None and primary.run_id.startswith(server.address)
 
 
 def _restarted_nodes(world: World) -> World:

@@ -242,7 +242,14 @@ class World(NamedTuple):
             is_connected = server.is_up and server.run_id == message.run_id
             changed = self.with_server(server.replicating(message.follows)) if is_connected else self
             return changed._replace(is_write_due=not message.follows or self.is_write_due)
-        return self._replace(log=self.log.applied(message), is_write_due=True)
+        world = self._replace(log=self.log.applied(message), is_write_due=True)
+        is_choice_replaced = isinstance(message, ChoosePrimary) and world.log != self.log
+        return world._without_accepted_loss(self.log) if is_choice_replaced and self.is_loss_accepted() else world
+
+    def _without_accepted_loss(self, log: Log) -> "World":
+        """The loss that an operator accepted stays accepted if the next order comes before the generation."""
+        kept = writes_in(self.at(log.state.group.choice.address).data)
+        return self._replace(acknowledged=self.acknowledged & kept, given_up=frozenset())
 
     def _write(self) -> "World | None":
         if not self.is_write_due:
