@@ -47,7 +47,7 @@ def test_stale_server_does_not_win_over_volumes_that_may_come_back(group, node):
     move_volume_aside(replica)
     for server in (stale, primary, replica):
         server.start()
-    wait_for_text(node, "wrong", "came back without the acknowledged writes")
+    wait_for_text(node, "wrong", "came back without the latest generation")
     assert node.post("/cluster/fail-over", {"address": stale.address}).json["code"] == "failover_may_lose_data"
     restore_volume(primary, volume)
     assert message_ids(node) == ["first", "second"]
@@ -136,7 +136,7 @@ def test_replica_outside_the_group_does_not_let_a_stale_server_win(group, node, 
         move_volume_aside(replica)
         for server in (stale, primary, replica):
             server.start()
-        wait_for_text(node, "wrong", "came back without the acknowledged writes")
+        wait_for_text(node, "wrong", "came back without the latest generation")
         restore_volume(primary, volume)
         assert message_ids(node) == ["first", "second"]
     finally:

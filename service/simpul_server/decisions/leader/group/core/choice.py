@@ -216,8 +216,9 @@ def _require_kept_data(observed: Observation, state: State, former: set[str], cu
     has_chosen_kept_data = choice.address in own and own[choice.address].progress.generation >= least_generation
     if not (is_one_current or has_chosen_kept_data):
         raise NoChoice(
-            f"{_listed(candidates - current)} came back without the acknowledged writes. Restore their volumes. "
-            f"{_OVERRIDE}"
+            f"{_listed(candidates - current)} came back without the latest generation, {least_generation}, so "
+            f"acknowledged writes may be missing: {describe_progress(observed.views)}. If a volume is empty or old, "
+            f"restore it. {_OVERRIDE}"
         )
 
 
