@@ -179,6 +179,8 @@ def _split_url(text: str) -> _Parts:
     if parts.scheme == "unix":
         options.pop("socket_keepalive", None)
     login, _, hosts = netloc.rpartition("@")
+    if found["topology"] == "group" and "@" in login and login.endswith("," + login.partition("@")[0]):
+        raise ValueError("the user and password belong in it only once, before the first host")
     given = zip(("username", "password"), login.partition(":")[::2], strict=True)
     options |= {name: unquote(value) for name, value in given if value}
     scheme = "unix" if parts.scheme == "unix" else "rediss" if is_tls else "redis"

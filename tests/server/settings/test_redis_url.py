@@ -68,6 +68,8 @@ def test_a_url_names_a_topology_and_where_to_begin(
         ("redis+sentinel://a:0/orders", "'a:0' is not host:port"),
         ("redis+sentinel://a:one/orders", "'a:***' is not host:port"),
         ("redis+group://a,b,c/simpul", "a group has no service name"),
+        ("redis+group://:pw@a:1,:pw@b:1", "only once, before the first host"),
+        ("redis+group://u:pw@a,u:pw@b,u:pw@c", "only once, before the first host"),
         ("redis+cluster://", "names no host"),
         ("redis+cluster://user:pw@", "names no host"),
         ("redis+cluster://a:1/2", "one database"),
