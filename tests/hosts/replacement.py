@@ -23,7 +23,8 @@ def replace_last_host(site: Site, address: str) -> None:
         host.change_address(address)
         site.operate(f"""
             simpul certs --out simpul-cluster {name},{address},simpul.example.org
-            cd simpul-cluster; mv {old_name} {name}; mv {name}.pem {name}/node.pem; mv {name}-key.pem {name}/node-key.pem
+            cd simpul-cluster; mv {old_name} {name}
+            mv {name}.pem {name}/node.pem; mv {name}-key.pem {name}/node-key.pem
             sed -i 's/{old}/{address}/g; s/^NODE_ID=.*/NODE_ID={name}/' {name}/*
             sed -i 's/{old}/{address}/g' */node.env""")
     site.type(f"""
