@@ -75,7 +75,9 @@ def checkout(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Checkout]:
     assert os.environ.get("DOCKER_HOST"), "Set DOCKER_HOST to an engine on this machine."
     copy = Checkout(tmp_path_factory.mktemp("compose"), COMPOSE_PROJECT_NAME="simpul-test", SIMPUL_IMAGE="simpul:test")
     copy.run(f"{COMPOSE} down --volumes --remove-orphans; {REMOVE_IMAGE_AND_BACKUPS}")
-    with recording_logs(copy, tmp_path_factory.mktemp("logs", numbered=False)):
+    logs = tmp_path_factory.getbasetemp() / "logs"
+    logs.mkdir(exist_ok=True)  # compose_group.py uses this fixture too
+    with recording_logs(copy, logs):
         try:
             copy.run(example("README.md", UP))
             yield copy
