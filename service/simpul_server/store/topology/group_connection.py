@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Collection, Iterable
 from contextlib import closing
+from ipaddress import ip_address
 from typing import Any
 
 import hiredis
@@ -10,14 +11,18 @@ import hiredis
 from simpul_server.errors import SimpulError
 from simpul_server.keys import GROUP_IN_SYNC, GROUP_OWNER, Partition
 from simpul_server.runtime import system_calls
+from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.host_lookup import look_up
 from simpul_server.settings.redis_url import RedisUrl, Server, split
-from simpul_server.store.connection.dial import DialError, Line, dial
+from simpul_server.store.connection.dial import ADDRESS_AGE_S_MAX, DialError, Line, dial
 from simpul_server.store.connection.error_replies import is_lack_of_rights
 from simpul_server.store.connection.incarnation import fields_of
 from simpul_server.store.connection.multiplexer import Multiplexer
 from simpul_server.store.topology.group_view import Marks, ServerView, view_of
 
 TIMEOUT_S = 2.0
+NAME_CHECK_S = 2.0
+"""How often the leader checks that a server's name still leads to the process at the other end of its connection."""
 CONNECTION_ERRORS = (DialError, SimpulError, TimeoutError)
 """What the coroutines of this module raise."""
 
@@ -51,13 +56,18 @@ class ServerConnection:
         self._database = int(dict(url.options).get("db", 0))
         self._read_marks = ("MGET", partition.cluster, partition.fence, partition.rounds)
         self._line: Line | None = None
+        self._ip_address = ""
         self._multiplexer = Multiplexer(
             address=address, in_flight_max=100, timeout_s=TIMEOUT_S, on_lost=lambda _: self.is_lost.set()
         )
 
-    async def open(self, client_name: str, timeout_s: float) -> None:
-        self._line = await dial(self._server, client_name=client_name, timeout_s=timeout_s)
-        self._multiplexer.attach(self._line.detach())
+    async def open(self, client_name: str, timeout_s: float, *, address_age_s_max: float = ADDRESS_AGE_S_MAX) -> None:
+        self._line = await dial(
+            self._server, client_name=client_name, timeout_s=timeout_s, address_age_s_max=address_age_s_max
+        )
+        transport = self._line.detach()
+        self._ip_address, *_ = transport.get_extra_info("peername") or ("",)
+        self._multiplexer.attach(transport)
 
     def close(self) -> None:
         self._multiplexer.close("the node closed the connection")
@@ -127,6 +137,10 @@ class RoleConnection(ServerConnection):
     after the next leader's failover, it could erase the new primary. So a leader first names its connection, then
     confirms that it still leads, and then closes the cluster's older connections. A deposed leader either fails the
     confirmation, or has an older connection than its successor.
+
+    The leader tells the other servers to replicate a name, so that name must lead to the process that it has judged.
+    Containers that restart together can swap their IP addresses. So this connection never uses a remembered address,
+    and ends when its name leads elsewhere.
     """
 
     def __init__(self, url: RedisUrl, address: str, partition: Partition, cluster_id: str) -> None:
@@ -135,12 +149,13 @@ class RoleConnection(ServerConnection):
         """The ids of other clusters that had such a connection to this server when this one was opened."""
         self._cluster_id = cluster_id
         self.name = f"{_ROLE_CLIENT}{cluster_id}:{system_calls.token(8)}"
+        self._name_checked_at_s = steady_s()
 
     async def take_control(
         self, confirm_leadership: Callable[[], Awaitable[None]], own_names: Callable[[], Collection[str]]
     ) -> None:
         """Opens the connection. `own_names` are this leader's open ones, because a server may have two addresses."""
-        await self.open(self.name, TIMEOUT_S)
+        await self.open(self.name, TIMEOUT_S, address_age_s_max=0)
         await self._call("CLIENT SETNAME", self.name)  # `dial` ignores a refusal, and prefers a name in the URL
         await self.check_permissions()
         own_id = await self._call("CLIENT ID")
@@ -151,6 +166,20 @@ class RoleConnection(ServerConnection):
                 self.other_clusters.add(cluster_id)
             elif client_id < own_id and name not in own_names():
                 await self._call("CLIENT KILL", "ID", client_id)
+
+    async def view(self) -> ServerView:
+        if steady_s() - self._name_checked_at_s >= NAME_CHECK_S:
+            self._name_checked_at_s = steady_s()
+            if await self._has_name_moved():
+                raise DialError(f"its name no longer leads to {self._ip_address}")
+        return await super().view()
+
+    async def _has_name_moved(self) -> bool:
+        try:
+            addresses = await look_up(split(self._server.address)[0])
+        except OSError:
+            return False  # an outage of DNS must not look like a lost server
+        return _without_interface(self._ip_address) not in map(_without_interface, addresses)
 
     async def replicate(self, address: str) -> None:
         """Makes the server replicate `address`, which can erase its data. An empty address makes it a primary."""
@@ -164,6 +193,11 @@ class RoleConnection(ServerConnection):
             return False
         self._reply_in_database_0("MSET", replies)
         return True
+
+
+def _without_interface(address: str) -> str:
+    """An IP address in one spelling."""
+    return address and str(ip_address(address.partition("%")[0]))
 
 
 def _role_clients(client_list: bytes) -> Iterable[tuple[int, str]]:
