@@ -1,11 +1,13 @@
 """`simpul host convert` on a folder of `simpul init`. tests/hosts converts real hosts."""
 
+import os
 from pathlib import Path
 
 import pytest
 from click.testing import CliRunner, Result
 from simpul.cli.main import cli
 
+from simpul_server.cli.host import conversion, machine
 from simpul_server.cli.host.redis_setup import RedisSetup
 from simpul_server.cli.host.redis_unit import with_start_lines
 from simpul_server.store.topology.group_view import START_OPTION
@@ -54,6 +56,27 @@ def test_customized_settings_of_one_host_leave_the_whole_folder_unchanged(tmp_pa
     before = contents(out)
     result = simpul("host", "convert", "folder", "--failover", "simpul", "--out", out)
     assert (result.exit_code, contents(out)) == (1, before)
+    assert "Nothing was changed" in result.output
+
+
+@pytest.mark.parametrize("step", ["prepare", "switch"])
+@pytest.mark.parametrize("line", ["SIMPUL_DURABILITY=primary", "SIMPUL_DURABILITY='Primary'"])
+def test_host_is_not_converted_if_its_node_would_refuse_to_start_in_a_group(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, step: str, line: str
+) -> None:
+    simpul("init", *HOSTS, "--out", out := tmp_path / "cluster")
+    folder = out / "n1"
+    node_env = folder / "node.env"
+    node_env.write_text(f"{node_env.read_text()}{line}\n")
+    monkeypatch.setattr(os, "environ", dict(os.environ))
+    monkeypatch.setattr(machine, "NODE_ENV", node_env)
+    monkeypatch.setattr(machine, "REDIS_CLI", folder / "simpul-redis-cli")
+    monkeypatch.setattr(conversion, "NODE_ENV", node_env)
+    monkeypatch.setattr(conversion.restore, "REDIS_FOLDER", folder)
+    monkeypatch.setattr(conversion, "unit_property", lambda *_: pytest.fail("the step went on"))
+    result = simpul("host", "convert", step, "--failover", "simpul")
+    assert result.exit_code == 1
+    assert "SIMPUL_DURABILITY=primary" in result.output
     assert "Nothing was changed" in result.output
 
 

@@ -3,6 +3,7 @@
 Redis keeps running, and keeps its role. Only the files change that say who manages it.
 """
 
+import os
 import re
 import shutil
 from dataclasses import replace
@@ -27,7 +28,7 @@ from simpul_server.cli.host.redis_setup import DEFAULT_MAXMEMORY, SERVICE, START
 from simpul_server.cli.host.redis_unit import UNIT, start_lines, with_start_lines
 from simpul_server.cli.host_files import SENTINEL_FILES, Cluster, Host, sentinel_files
 from simpul_server.cli.install_script import install_script
-from simpul_server.settings import redis_url
+from simpul_server.settings import config, redis_url
 from simpul_server.store.topology.group_view import START_OPTION
 
 _SENTINEL_UNIT = UNIT.with_name("simpul-sentinel.service")
@@ -80,6 +81,13 @@ def _setup_of(machine: Machine, *, to_group: bool) -> RedisSetup:
     restore.require_no_mark()
     setup = _setup_in(_url_in(NODE_ENV), to_group=to_group)
     _address_in(NODE_ENV, setup)
+    try:
+        config.load({**os.environ, "REDIS_URL": setup.url})  # Machine.load has put node.env into the environment
+    except config.ConfigError as error:
+        raise Failure(
+            f"with the settings in {NODE_ENV}, the node would not start after the conversion: {error}. "
+            "Nothing was changed"
+        ) from None
     return setup
 
 
