@@ -53,6 +53,11 @@ def test_rendered_chart_is_valid_and_restricted(values: str) -> None:
         ("redis.failover=simpul,small=true", "small=true"),
         ("redis.failover=simpul,redis.urlSecret=own", "redis.urlSecret"),
         ("redis.failover=simpul,redis.settings.replica-announce-ip=other", "replica-announce-ip"),
+        ("redis.failover=simpul,nodes.settings.SIMPUL_DURABILITY=primary", "SIMPUL_DURABILITY"),
+        (
+            "redis.failover=simpul,nodes.extraEnv[0].name=SIMPUL_DURABILITY,nodes.extraEnv[0].value=Primary",
+            "SIMPUL_DURABILITY",
+        ),
         ("nodes.settings.PEERS=other", "PEERS"),
         ("nodes.extraEnv[0].name=REDIS_URL", "REDIS_URL"),
         ("commonLabels.app=shop", "`app`"),

@@ -12,6 +12,13 @@
 {{- range $setting, $_ := pick ($values.redis.settings | default dict) "replica-announce-ip" "replica-announce-port" }}
 {{- fail (printf "In a replication group, each server must announce the address that the nodes use. Remove %s from redis.settings" $setting) }}
 {{- end }}
+{{- $durability := get ($values.nodes.settings | default dict) "SIMPUL_DURABILITY" }}
+{{- range $values.nodes.extraEnv }}
+{{- if eq .name "SIMPUL_DURABILITY" }}{{ $durability = get . "value" }}{{ end }}
+{{- end }}
+{{- if eq (toString $durability | lower) "primary" }}
+{{- fail "SIMPUL_DURABILITY=primary waits for no replica, so the nodes would refuse to start with redis.failover=simpul. Remove one of the two values" }}
+{{- end }}
 {{- end }}
 
 {{- $wanted := ternary "sentinel" "simpul" (empty $isGroup) }}
