@@ -35,7 +35,10 @@ _IN_COMPOSE = "docker compose -f docker/docker-compose.yml exec -T n1 simpul"
 _IN_KUBERNETES = "kubectl exec simpul-0 -- simpul"
 _LOCAL_COMMANDS = {"certs", "config", "init", "node", "scripts dump", "scripts show", "up", "version"}
 """These ask no running cluster."""
-_HOST_COMMANDS = {f"host {name}" for name in ("backup", "rollback", "schedule-backups", "start", "stop", "upgrade")}
+_HOST_COMMANDS = {
+    f"host {name}"
+    for name in ("backup", "convert", "restore", "rollback", "schedule-backups", "start", "stop", "upgrade")
+}
 """These run on a node's own machine, and say so elsewhere."""
 _CLIENT_COMMANDS = {"queue", "cache", "locks", "unlock"}
 """These leave the choice of a node to the client library."""
