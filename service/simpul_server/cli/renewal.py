@@ -71,7 +71,7 @@ main() {{
             fail "Redis did not load the files. Run this again, or restart simpul-redis"
     fi
     [ ! -e /etc/simpul/redis-key.pem ] || check simpul-redis 6379
-    if [ -e /var/lib/simpul-sentinel/sentinel.conf ]; then
+    if [ -e /etc/simpul/redis-key.pem ] && ! grep -q '^REDIS_URL=.*+group://' /etc/simpul/node.env; then
         systemctl try-restart simpul-sentinel
         check simpul-sentinel 26379
     fi
