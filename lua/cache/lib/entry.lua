@@ -16,10 +16,11 @@
 --   .e           the entry may be evicted (see cache/lib/evictable)
 --
 -- A mark that is not set is stored as 0 or as an empty text, and functions return nil for it. There are three special cases:
--- * An absence record, or an entry with only a fill lease, begins with version 0. So a script that reads only the version
---   treats it as missing.
+-- * An absence record, or an entry with only a fill lease, begins with 0 instead of a version. So a script that reads only
+--   that number treats it as missing. The record's real version is in `absent`.
 -- * A lease_until without a token means that a value was not stored for lack of memory (see Entry.skip).
--- * A token without a lease_until means that the lease has ended, but earlier refreshes may still store their values.
+-- * A token without a lease_until means that the lease has ended, but refreshes that began before it may still
+--   store their values. A refresh computes a value again although there is one.
 local Clock = require("lib.clock")
 
 local Entry = {}
@@ -34,7 +35,7 @@ end
 Entry.notice_separator = " "
 
 -- Stores an entry for kept_ms (0 = it does not expire) and notifies all near caches. `numeral` is its version as a string.
--- A failed PUBLISH does not fail the write.
+-- kept_ms is a number, or its text if it comes from an argument. A failed PUBLISH does not fail the write.
 function Entry.write(entry, numeral, stored, kept_ms, channel)
   if kept_ms == 0 or kept_ms == "0" then
     redis.call("SET", entry, stored)

@@ -12,7 +12,7 @@
 -- the lease. The hash `reader_holds` has a record for each reader, and for an exclusive holder with options:
 --   <token> <ttl_ms>[ <holds> <permits> <granted_at> <max_hold_ms> <metadata>]
 -- ttl_ms is the longest lease that the hold was given. The part in brackets exists only for a hold with options. Scripts read it
--- into a table `details`:
+-- into a table `details`, so "with details" below means "with options":
 --   holds        the count of a re-entrant hold: its acquires minus its releases. 0 = it is not re-entrant
 --   permits      how many permits of a semaphore it has, else 0
 --   granted_at   the time of the first grant
@@ -82,8 +82,9 @@ end
 -- other requests, and cannot be renewed or re-entered.
 Hold.unconfirmed_ms = 1
 
--- The field `first_token_of .. owner` of reader_holds keeps a hold's original token when an upgrade gives it a new one. It is
--- also set when a re-entrant hold is partly released (see Hold.is_known_to_owner). No owner begins with this byte.
+-- The field `first_token_of .. owner` of reader_holds keeps a hold's original token when an upgrade gives it a new one. Its
+-- presence also shows that the owner knows of the hold, so a partial release sets it too (see Hold.is_known_to_owner). No owner
+-- begins with this byte.
 Hold.first_token_of = "\1"
 
 -- The field `exits_of .. owner` has "<exits> <last_release>" for a partly released re-entrant hold: the number of releases, and

@@ -25,8 +25,8 @@ end
 -- Returns OK if a receipt is valid, and otherwise the code of the refusal.
 --   latest                the stored record of the message's latest delivery, or false if there is none
 --   visible_at            when that delivery's visibility timeout ends, or false if the message is not in flight
---   delivery, generation  the parts of the receipt. Both are empty if the caller names the message only by its id
---   current_generation    the generation of the caller's fence
+--   delivery, generation  the parts of the receipt. Both are empty if the consumer names the message only by its id
+--   current_generation    the generation of the calling node's fence
 function Receipt.check(queue, id, latest, visible_at, delivery, generation, current_generation)
   -- An acknowledged job may be kept with its result, so it exists although it has ended.
   local is_finished_job = not visible_at and redis.call("HEXISTS", queue.messages, Record.result_field .. id) == 1
@@ -40,7 +40,7 @@ function Receipt.check(queue, id, latest, visible_at, delivery, generation, curr
   end
   if has_receipt and latest then
     -- A receipt of the current generation was issued after the last loss of data, so its attempt and time identify it. Only an
-    -- earlier generation is passed on, to be compared with the record's.
+    -- earlier generation is passed on, to be compared with the record's. For the current one, `false` skips that comparison.
     local is_latest, has_same_time = Record.is_delivery(latest, delivery, generation ~= current_generation and generation)
     if not is_latest then
       -- A nack that does not count as an attempt lowers the stored attempt and keeps the time. So a matching time means that the
