@@ -16,7 +16,7 @@ from simpul_server.store.check import Check, Finding, Report
 from simpul_server.store.connection.offers import Offers, Risk
 from simpul_server.store.group_check import CheckedServer, check_server
 from simpul_server.store.topology.group_connection import CONNECTION_ERRORS
-from simpul_server.store.topology.group_view import START_OPTION, ServerView
+from simpul_server.store.topology.group_view import LINK_ADVICE, START_OPTION, ServerView, is_receiving_copy
 
 _ANNOUNCE = (
     "After a restart of all servers, the leader then waits for every server, and not only for those that were in sync. "
@@ -137,8 +137,8 @@ def _role_warnings(views: list[ServerView], primary: ServerView | None) -> Itera
     if any(view.cluster_id for view in views) and (obstacle := _obstacle_to_first_choice(views)):
         yield f"unless the Raft log shows which copy is current, the leader will choose no primary: {obstacle}"
     for view in views:
-        if _role_of(view) == "replica" and not (view.is_linked or view.awaits_copy):
-            yield f"{view.address} has no link to {view.follows}. If this lasts, read its log, and check masterauth"
+        if _role_of(view) == "replica" and not (view.is_linked or is_receiving_copy(view, views)):
+            yield f"{view.address} has no link to {view.follows}. {LINK_ADVICE}"
 
 
 def _address_warnings(servers: Mapping[str, CheckedServer], addresses: tuple[str, ...]) -> Iterator[str]:

@@ -14,7 +14,7 @@ from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group import Group
 from simpul_server.store.topology.group_connection import describe_error
-from simpul_server.store.topology.group_view import START_OPTION, ServerView
+from simpul_server.store.topology.group_view import LINK_ADVICE, START_OPTION, ServerView, is_receiving_copy
 
 ServerState = Literal["primary", "promoting", "in_sync", "backup", "syncing", "unassigned", "unused", "unreachable"]
 Results = Mapping[str, ServerView | Exception]
@@ -68,14 +68,15 @@ async def group_risks(group: Group | None, machine: DecisionMachine) -> GroupRis
 
 
 def describe_servers(results: Results, state: State) -> list[GroupServer]:
-    primary = chosen_view(_views(results), state)
+    views = _views(results)
+    primary = chosen_view(views, state)
     servers = []
     for address, view in results.items():
         if isinstance(view, Exception):
             servers.append(GroupServer(address, "unreachable", describe_error(view)))
             continue
         generation, rounds = view.progress if view.cluster_id else (None, None)
-        servers.append(GroupServer(address, *_state_of(view, primary, state), view.version, generation, rounds))
+        servers.append(GroupServer(address, *_state_of(view, primary, views, state), view.version, generation, rounds))
     return servers
 
 
@@ -83,13 +84,15 @@ def _views(results: Results) -> list[ServerView]:
     return [view for view in results.values() if isinstance(view, ServerView)]
 
 
-def _state_of(view: ServerView, primary: ServerView | None, state: State) -> tuple[ServerState, str]:
+def _state_of(
+    view: ServerView, primary: ServerView | None, views: list[ServerView], state: State
+) -> tuple[ServerState, str]:
     if view.is_loading:
         return "syncing", "it is loading its data"
     if primary is not None and view.run_id == primary.run_id:
         return "primary" if view.is_primary and not state.is_promoting else "promoting", ""
     if primary is not None and view.follows == primary.address:
-        return _state_of_replica(view, primary, state)
+        return _state_of_replica(view, primary, views, state)
     if primary is not None and (reason := why_unused(view, primary, state)):
         return "unused", reason
     return "unassigned", _describe_unassigned(view)
@@ -101,18 +104,21 @@ def _describe_unassigned(view: ServerView) -> str:
     return "it waits for the leader to give it a role" if view.is_unassigned else f"it still replicates {view.follows}"
 
 
-def _state_of_replica(view: ServerView, primary: ServerView, state: State) -> tuple[ServerState, str]:
+def _state_of_replica(
+    view: ServerView, primary: ServerView, views: list[ServerView], state: State
+) -> tuple[ServerState, str]:
     if view.is_linked and view.is_backup:
         return "backup", ""
     if view.is_linked and is_eligible(view, state) and not state.is_promoting:
         return "in_sync", ""
     if view.is_linked:
         return "syncing", "it is catching up"
+    detail = f"it has no link to the primary. {LINK_ADVICE}"
+    if is_receiving_copy(view, views):
+        detail = "it is receiving a full copy"
     if view.release < primary.release:
-        return "syncing", f"it may be unable to load a full copy from {primary.version}. If this lasts, upgrade it"
-    if view.awaits_copy:
-        return "syncing", "it is receiving a full copy"
-    return "syncing", "it is connecting to the primary. If this lasts, read its log, and check masterauth"
+        detail += f". It may be unable to load a full copy from {primary.version}: if its log says so, upgrade it"
+    return "syncing", detail
 
 
 def _obstacles(results: Results, state: State) -> Iterator[Advice]:

@@ -1,6 +1,6 @@
 """What one server of a replication group reports about its role and its data. This module does no I/O."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
 from simpul_server.settings.redis_url import join
@@ -13,8 +13,11 @@ START_OPTION = "--replicaof 127.0.0.1 0"
 """Makes a server start unassigned. It belongs on the command line, because CONFIG REWRITE would remove it from a
 file."""
 
+LINK_ADVICE = "If this lasts, read its log, and check masterauth and tls-replication"
+"""For a replica without a link. Only its log has the cause."""
+
 _NO_ID = "0" * 40
-_CONFIRMING_LAGS = ("lag=0", "lag=1")
+_CONFIRMING_LAGS = ("0", "1")
 """An idle replica confirms once a second."""
 
 
@@ -67,7 +70,9 @@ class ServerView(NamedTuple):
     is_linked: bool = False
     """Whether it is a replica that receives the stream of its primary."""
     awaits_copy: bool = False
-    """Whether it is receiving or loading a full copy."""
+    """Whether it is loading, or expects a full copy. Its primary may have refused that: see `is_receiving_copy`."""
+    copy_recipients: tuple[str, ...] = ()
+    """The announced addresses of the replicas for which it is preparing or sending a full copy."""
     is_backup: bool = False
     """Whether it is a replica with `replica-priority 0`."""
     has_disk_failed: bool = False
@@ -110,7 +115,9 @@ def view_of(
     """`info` has the fields of INFO. Raises KeyError if one is missing that a group needs."""
     product = "valkey" if "valkey_version" in info else "redis"
     is_loading = info.get("loading") == "1"
-    replicas = [value for name, value in info.items() if name.startswith("slave") and ",state=" in value]
+    lines = (value for name, value in info.items() if name.startswith("slave") and ",state=" in value)
+    replicas = [dict(field.partition("=")[::2] for field in line.split(",")) for line in lines]
+    recipients = (replica for replica in replicas if replica["state"] != "online")
     return ServerView(
         address,
         info["run_id"],
@@ -127,6 +134,7 @@ def view_of(
         is_loading=is_loading,
         is_linked=info.get("master_link_status") == "up",
         awaits_copy=is_loading or info.get("master_sync_in_progress") == "1",
+        copy_recipients=tuple(join(replica.get("ip", "").lower(), replica.get("port", "")) for replica in recipients),
         is_backup=info.get("slave_priority") == "0",
         has_disk_failed=refuses_writes_for_disk or info.get("aof_last_write_status") == "err",
         active_replicas=sum(map(_is_active, replicas)),
@@ -134,7 +142,20 @@ def view_of(
     )
 
 
-def _is_active(replica: str) -> bool:
-    """`replica` is its line in the INFO of its primary."""
-    fields = replica.split(",")
-    return "state=online" not in fields or any(lag in fields for lag in _CONFIRMING_LAGS)
+def _is_active(replica: Mapping[str, str]) -> bool:
+    """`replica` has the fields of its line in the INFO of its primary."""
+    return replica["state"] != "online" or replica.get("lag") in _CONFIRMING_LAGS
+
+
+def is_receiving_copy(replica: ServerView, views: Collection[ServerView]) -> bool:
+    """Whether a full copy for this replica is in flight. `views` are those of all servers that respond.
+
+    Only the primary knows that. A replica whose PSYNC was refused, as without `masterauth`, falls back to SYNC, and
+    reports a copy in progress: Redis for a moment in each attempt, and Valkey 9 nearly all the time.
+    """
+    addresses = {view.address for view in views}
+    primary = next((view for view in views if view.address == replica.follows), None)
+    if primary is None:
+        return replica.awaits_copy
+    may_announce_other_address = not addresses.issuperset(primary.copy_recipients)
+    return replica.address in primary.copy_recipients or (replica.awaits_copy and may_announce_other_address)
