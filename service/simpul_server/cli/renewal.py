@@ -22,6 +22,7 @@ _SCRIPT = """\
 # Installs the certificate of {name}, before or after the old one has expired. This file holds its private key.
 set -eu
 fail() {{ echo "install-certs.sh: $*" >&2; exit 1; }}
+has_unit() {{ [ "$(systemctl show --value --property LoadState "$1")" != not-found ]; }}
 
 # Replaces a file of /etc/simpul in one step: NAME MODE OWNER TEXT
 put() {{
@@ -71,7 +72,7 @@ main() {{
             fail "Redis did not load the files. Run this again, or restart simpul-redis"
     fi
     [ ! -e /etc/simpul/redis-key.pem ] || check simpul-redis 6379
-    if [ -e /etc/simpul/redis-key.pem ] && ! grep -q '^REDIS_URL=.*+group://' /etc/simpul/node.env; then
+    if [ -e /etc/simpul/redis-key.pem ] && has_unit simpul-sentinel; then
         systemctl try-restart simpul-sentinel
         check simpul-sentinel 26379
     fi

@@ -1,5 +1,6 @@
 """`simpul certs` renews the certificates of `simpul init`, and replaces its authority. tests/hosts installs them."""
 
+import os
 import subprocess
 from datetime import UTC, datetime
 from pathlib import Path
@@ -51,6 +52,40 @@ def test_renewal_keeps_the_names_and_leaves_the_ca_key_out(where: str, monkeypat
         assert (folder / "ca-key.pem").read_text() not in script.read_text()
         assert script.stat().st_mode & 0o077 == 0
         subprocess.run(["sh", "-n", script], check=True)
+
+
+_SYSTEMCTL = """
+case $1 in
+    show) [ "$HAS_SENTINEL" ] && echo loaded || echo not-found ;;
+    is-active) exit 3 ;;
+    try-restart) [ "$HAS_SENTINEL" ] && echo "restarted $2" || exit 5 ;;
+esac
+"""
+"""Imitates systemd on a host whose units are stopped."""
+
+
+@pytest.mark.parametrize(
+    ("url", "has_sentinel"),
+    [
+        ("'rediss+sentinel://a,b,c/simpul'", True),
+        ("@/etc/simpul/redis-url", True),
+        ("'rediss+group://a,b,c'", False),
+        ("REDISS+GROUP://a,b,c", False),
+        ("@/etc/simpul/redis-url", False),
+    ],
+)
+def test_script_restarts_the_sentinel_only_on_a_host_that_has_one(tmp_path: Path, url: str, has_sentinel: bool) -> None:
+    folder = _init()
+    assert _run("certs", "--renew").exit_code == 0
+    (tmp_path / "node.env").write_text(f"SELF_URL=https://127.0.0.1:8001\nREDIS_URL={url}\n")
+    (tmp_path / "redis-key.pem").touch()
+    for name, body in {"id": "echo 0", "chown": ":", "sync": ":", "systemctl": _SYSTEMCTL}.items():
+        (tmp_path / name).write_text(f"#!/bin/sh\n{body}\n")
+        (tmp_path / name).chmod(0o700)
+    script = (folder / "n1/install-certs.sh").read_text().replace("/etc/simpul/", "./")
+    env = {"PATH": f"{tmp_path}:{os.environ['PATH']}", "HAS_SENTINEL": "yes" if has_sentinel else ""}
+    result = subprocess.run(["sh"], input=script, env=env, capture_output=True, text=True, check=True)
+    assert ("restarted simpul-sentinel" in result.stdout) == has_sentinel
 
 
 def test_each_step_of_a_ca_replacement_trusts_the_certificates_of_the_step_before() -> None:
