@@ -41,7 +41,7 @@ async def look_up(host: str, *, age_s_max: float = inf) -> list[str]:
     """The IP addresses of a name. If the query is slow, the previous result counts, unless it is older than
     `age_s_max`. Raises OSError if the name has no address.
     """
-    if not host or _is_address(host):
+    if not host or is_ip_address(host):
         return [host]
     query = _in_flight.get(host)
     if query is None:
@@ -129,7 +129,7 @@ def _address_text(socket_address: tuple[Any, ...]) -> str:
     return f"{socket_address[0]}%{interface}" if interface else str(socket_address[0])
 
 
-def _is_address(host: str) -> bool:
+def is_ip_address(host: str) -> bool:
     try:
         ip_address(host)
     except ValueError:

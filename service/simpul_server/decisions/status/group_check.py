@@ -4,13 +4,13 @@ It has no Raft log. So the primary is the server that acts as one, and there is 
 """
 
 import asyncio
-import ipaddress
 from collections.abc import Callable, Iterator, Mapping
 
 from simpul_server.decisions.leader.group.core.choice import NoChoice, Observation, next_primary
 from simpul_server.decisions.replicated.state import State
 from simpul_server.error_registry import StoreLoading
 from simpul_server.keys import Keys
+from simpul_server.runtime.host_lookup import is_ip_address
 from simpul_server.settings.redis_url import RedisUrl, join, split
 from simpul_server.store.check import Check, Finding, Report
 from simpul_server.store.connection.offers import Offers, Risk
@@ -159,18 +159,10 @@ def _other_announcement(address: str, server: CheckedServer) -> str:
     if server.announcement is None:
         return ""
     host, _ = split(address)
-    if not server.announcement.host and not _is_ip_address(host):
+    if not server.announcement.host and not is_ip_address(host):
         return f"{address} announces its IP address as a replica"
     announced = join(server.announcement.host or host, server.announcement.port)
     return f"{address} announces {announced} as a replica" if announced != address else ""
-
-
-def _is_ip_address(host: str) -> bool:
-    try:
-        ipaddress.ip_address(host)
-    except ValueError:
-        return False
-    return True
 
 
 def _untested(servers: Mapping[str, CheckedServer], primary: ServerView | None) -> Iterator[str]:
@@ -181,7 +173,7 @@ def _untested(servers: Mapping[str, CheckedServer], primary: ServerView | None) 
         )
     seen = {replica for server in servers.values() for replica in server.replicas}
     hidden = (address for address, server in servers.items() if server.announcement is None and address not in seen)
-    if named := [address for address in hidden if not _is_ip_address(split(address)[0])]:
+    if named := [address for address in hidden if not is_ip_address(split(address)[0])]:
         yield f"without CONFIG GET, it is unknown whether replica-announce-ip is the host name of {', '.join(named)}"
     if assigned := [address for address, server in servers.items() if not server.view.is_unassigned]:
         yield f"only a restart shows whether {START_OPTION} is on the command line of {', '.join(assigned)}"

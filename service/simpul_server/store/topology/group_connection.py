@@ -12,7 +12,7 @@ from simpul_server.errors import SimpulError
 from simpul_server.keys import GROUP_IN_SYNC, GROUP_OWNER, Partition
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.clock import steady_s
-from simpul_server.runtime.host_lookup import look_up
+from simpul_server.runtime.host_lookup import is_ip_address, look_up
 from simpul_server.settings.redis_url import RedisUrl, Server, split
 from simpul_server.store.connection.dial import ADDRESS_AGE_S_MAX, DialError, Line, dial
 from simpul_server.store.connection.error_replies import is_lack_of_rights
@@ -175,8 +175,11 @@ class RoleConnection(ServerConnection):
         return await super().view()
 
     async def _has_name_moved(self) -> bool:
+        host, _ = split(self._server.address)
+        if is_ip_address(host):
+            return False  # it cannot move, but can differ from the peer's address, as 0.0.0.0 does
         try:
-            addresses = await look_up(split(self._server.address)[0])
+            addresses = await look_up(host)
         except OSError:
             return False  # an outage of DNS must not look like a lost server
         return _without_interface(self._ip_address) not in map(_without_interface, addresses)

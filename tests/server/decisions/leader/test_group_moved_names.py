@@ -48,10 +48,15 @@ def names(monkeypatch):
 
 
 @pytest.fixture
-async def watch(tmp_path, names):
+def host():
+    return NAME
+
+
+@pytest.fixture
+async def watch(tmp_path, names, host):
     with redis_server(tmp_path) as server:
         partition = Mock(cluster="cluster", fence="fence", rounds="rounds")
-        group = Group(redis_url.parse(f"redis+group://{NAME}:{server.port}"), partition, client_name="test")
+        group = Group(redis_url.parse(f"redis+group://{host}:{server.port}"), partition, client_name="test")
         group.link = Mock(connects=0)
         with closing(Watch(group, "cluster", AsyncMock())) as watch:
             await refresh_until(watch, lambda: watch.observed.views)
@@ -80,6 +85,12 @@ async def test_leader_keeps_a_server_while_its_name_cannot_be_looked_up(watch, n
     names.address, before = "", names.queries
     await refresh_until(watch, lambda: names.queries > before + 2)
     assert not connection.is_lost.is_set()
+
+
+@pytest.mark.parametrize("host", ["0.0.0.0"])  # noqa: S104 - a connection to it reaches the server at 127.0.0.1
+async def test_leader_keeps_a_server_whose_ip_address_differs_from_the_peer_of_its_connection(watch):
+    connection = next(iter(watch._servers.values())).connection
+    assert (await connection.view()).run_id
 
 
 async def test_leader_does_not_connect_to_the_previous_address_during_a_slow_lookup(watch, names, monkeypatch):
