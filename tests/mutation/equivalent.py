@@ -37,7 +37,6 @@ _REASONS = {
     "decisions/recovery/grant_times.py:GrantTimes.sample:boundary:1": "the earlier of two equal ones is found",
     "decisions/recovery/grant_times.py:GrantTimes.sample:boundary:2": "the moments are thinned out one look earlier",
     "decisions/recovery/grant_times.py:_thinned:boundary:1": "a moment exactly at the limit may be kept or dropped",
-    "decisions/recovery/lease_file.py:_flush_folder:drop:2": "a process keeps one more descriptor open",
     "decisions/recovery/leases.py:Leases.granted:boundary:2": "an equal count is set to itself",
     "decisions/recovery/leases.py:Leases._sweep:boundary:1": "two readings of a clock are never equal",
     "decisions/recovery/leases.py:Leases._sweep:boundary:2": "ended leases are looked for one lease earlier",

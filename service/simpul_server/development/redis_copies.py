@@ -13,6 +13,7 @@ import msgspec
 
 from simpul_server.development.local_redis import LocalRedisError
 from simpul_server.runtime import folder_format
+from simpul_server.runtime.private_files import sync_folder, write_atomically
 
 REPLICAS_FOLDER = "redis-replicas"
 _SCRATCH_FOLDER = "redis-replicas.tmp"
@@ -65,8 +66,8 @@ class RedisCopies:
         folder_format.mark_replicated(self._data)
         self._scratch.mkdir()
         manifest = _Manifest(self.usual.name, self.cluster_name)
-        folder_format.write_durably(self._scratch / _MANIFEST_FILE, msgspec.json.encode(manifest))
-        folder_format.sync_folder(self._scratch)
+        write_atomically(self._scratch / _MANIFEST_FILE, msgspec.json.encode(manifest))
+        sync_folder(self._scratch)
         _move(self._scratch, self.replicas)
         return [self.usual, *(self.replicas / str(number) for number in range(1, replicas + 1))]
 
@@ -88,4 +89,4 @@ def _move(source: Path, target: Path) -> None:
     """The move is on the disk before the next step begins, so a power failure cannot reorder the steps."""
     source.rename(target)
     for folder in {source.parent, target.parent}:
-        folder_format.sync_folder(folder)
+        sync_folder(folder)

@@ -3,6 +3,8 @@
 import os
 from pathlib import Path
 
+from simpul_server.runtime.private_files import sync_folder, write_atomically
+
 FORMAT = 3
 """The highest that this release reads. It rises when a release stores something that an earlier one would misread."""
 _USUAL_FORMAT = 2
@@ -29,7 +31,7 @@ def open_folder(folder: Path) -> None:
             f"{folder} has format {stored}, and this release reads up to {FORMAT}: install the release that wrote it"
         )
     if int(stored) < _USUAL_FORMAT:
-        write_durably(path, b"%d\n" % _USUAL_FORMAT)
+        _write_format(folder, _USUAL_FORMAT)
 
 
 def mark_replicated(folder: Path) -> None:
@@ -38,24 +40,10 @@ def mark_replicated(folder: Path) -> None:
     They would miss newer data in the folder of a replica. The mark stays after the run, because they also cannot read a
     Raft log that has used a replication group.
     """
-    write_durably(folder / FILE, b"%d\n" % _REPLICATED_FORMAT)
+    _write_format(folder, _REPLICATED_FORMAT)
     sync_folder(folder)
 
 
-def write_durably(path: Path, content: bytes) -> None:
-    """After a power failure, the file has either its old or its new content."""
-    scratch = path.with_name(f"{path.name}-{os.getpid()}")  # several nodes may start in one folder
-    with scratch.open("wb") as file:
-        file.write(content)
-        file.flush()
-        os.fsync(file.fileno())
-    scratch.replace(path)
-
-
-def sync_folder(folder: Path) -> None:
-    """Writes the names in a folder to the disk."""
-    descriptor = os.open(folder, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)
+def _write_format(folder: Path, number: int) -> None:
+    scratch = folder / f"{FILE}-{os.getpid()}"  # several nodes may start in one folder
+    write_atomically(folder / FILE, b"%d\n" % number, scratch=scratch)

@@ -20,14 +20,23 @@ def scratch_file_of(path: Path) -> Path:
     return path.with_suffix(".new")
 
 
-def write_atomically(path: Path, data: bytes) -> None:
+def write_atomically(path: Path, data: bytes, *, scratch: Path | None = None) -> None:
     """Replace a file. After a crash it has either its old contents or all of `data`. Raises OSError."""
-    scratch = scratch_file_of(path)
+    scratch = scratch or scratch_file_of(path)
     with scratch.open("wb") as file:
         file.write(data)
         file.flush()
         os.fsync(file.fileno())
     scratch.replace(path)
+
+
+def sync_folder(folder: Path) -> None:
+    """Writes the names in a folder to the disk."""
+    descriptor = os.open(folder, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
 
 
 def make_private(folder: Path) -> None:

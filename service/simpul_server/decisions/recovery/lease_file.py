@@ -18,7 +18,7 @@ import msgspec
 
 from simpul_server.decisions.recovery.leases import KnownHold, Leases
 from simpul_server.runtime.clock import COUNTS_FROM_BOOT, boot_id, steady_s
-from simpul_server.runtime.private_files import scratch_file_of, write_atomically
+from simpul_server.runtime.private_files import scratch_file_of, sync_folder, write_atomically
 
 log = logging.getLogger("simpul.decisions")
 
@@ -87,7 +87,7 @@ def read_and_delete(path: Path) -> LeaseRecord | None:
     try:
         text = path.read_bytes()
         path.unlink()
-        _flush_folder(path.parent)
+        sync_folder(path.parent)
         return msgspec.json.decode(text, type=LeaseRecord)
     except FileNotFoundError:
         return None
@@ -111,11 +111,3 @@ def check_writable(path: Path) -> None:
         raise IsADirectoryError(errno.EISDIR, os.strerror(errno.EISDIR))
     with suppress(FileNotFoundError):
         scratch_file_of(path).open("r+b").close()
-
-
-def _flush_folder(folder: Path) -> None:
-    descriptor = os.open(folder, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)
