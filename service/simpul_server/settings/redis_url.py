@@ -28,9 +28,6 @@ SENTINEL_PORT = 26379
 _HOSTS = re.compile(r"(?<=://)[^/?#]*")
 _PASSWORD = re.compile(r"(//[^:@/?\[]*):(?!\d+(,[^/?@]*)?(/[^?@]*)?\?\w+=).*@", re.DOTALL)
 """Up to the last @, because a password may have any character in it. A port with options after it is no password."""
-_HOSTS_IN_LOGIN = re.compile(r"(@[^@,]+|^[^@,:]+:\d+),[^@]*:")
-"""A host, a comma and further credentials, before the last @. A real password can look the same."""
-_LOGIN_ONCE = "the user and password belong in it only once, before the first host"
 
 
 class Topology(Enum):
@@ -142,12 +139,6 @@ def parse(text: str) -> RedisUrl:
         seeds, service = tuple(_address(host, port) for host in hosts.split(",") if host), path.strip("/")
         if not seeds:
             raise ValueError("it names no host")
-        login_text, _, _ = _split_off_hosts(source())[1].rpartition("@")
-        if _HOSTS_IN_LOGIN.search(login_text):
-            warnings = (
-                f"REDIS_URL seems to have hosts in its password: {_LOGIN_ONCE}. If the password is right, write "
-                "its commas as %2C",
-            )
         if topology is Topology.SENTINEL:
             _check_service(service)
         elif topology is Topology.GROUP:
@@ -189,7 +180,7 @@ def _split_url(text: str) -> _Parts:
         options.pop("socket_keepalive", None)
     login, _, hosts = netloc.rpartition("@")
     if found["topology"] == "group" and "@" in login and login.endswith("," + login.partition("@")[0]):
-        raise ValueError(_LOGIN_ONCE)
+        raise ValueError("the user and password belong in it only once, before the first host")
     given = zip(("username", "password"), login.partition(":")[::2], strict=True)
     options |= {name: unquote(value) for name, value in given if value}
     scheme = "unix" if parts.scheme == "unix" else "rediss" if is_tls else "redis"

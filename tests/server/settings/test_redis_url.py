@@ -167,27 +167,6 @@ def test_an_odd_path_means_what_it_does_to_redis_py_and_gets_a_warning(end, used
     assert [f"database {used} is used" in one for one in url.warnings] == [True]
 
 
-@pytest.mark.parametrize(
-    "text",
-    [
-        "redis+group://:secret1@a:1,:secret2@b:1,:secret3@c:1",
-        "redis+group://:secret@1@a,:secret@1@b",
-        "redis+group://a:1,:secret@c:1",
-        "redis+sentinel://:secret@a:1,:secret@c:1/orders",
-        "redis+cluster://u:secret@[::1]:1,u:secret@c:1",
-    ],
-)
-def test_hosts_that_became_part_of_the_password_get_a_warning(text):
-    (warning,) = parse(text).warnings
-    assert "only once, before the first host" in warning
-    assert "secret" not in warning
-
-
-@pytest.mark.parametrize("password", ["p@ss,word", "a,b:c", "p@a%2C:p", "12,34"])
-def test_password_with_separators_gets_no_warning(password):
-    assert parse(f"redis+group://:{password}@a,b,c").warnings == ()
-
-
 def test_a_usual_path_gets_no_warning():
     for text in ("redis://h", "redis://h/", "redis://h/5/", "unix:///run/a=b", "redis+sentinel://h/orders"):
         assert parse(text).warnings == ()
