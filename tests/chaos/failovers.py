@@ -2,13 +2,14 @@
 
 Each event gets real processes of its own: three nodes with default settings, and Redis and Sentinel as `simpul init`
 sets them up. The Python client holds five locks, publishes all the time, and asks for free locks.
-Five events also run on a replication group, with TLS and the Redis user of the manual. Its writes must not pause for
+Most failovers also run on a replication group, with TLS and the Redis user of the manual. Its writes must not pause for
 longer than those behind Sentinel. The exit status is 1 if a row misses its aim.
 """
 
 import argparse
 import itertools
 import os
+import re
 import signal
 import sys
 import tempfile
@@ -24,7 +25,7 @@ from simpul import Simpul, SimpulError
 
 from simpul_server.cli.host.redis_setup import RESTART_AFTER_S
 from simpul_server.decisions.recovery.leases import RELEASES_REMEMBERED_MAX
-from tests.chaos.group_servers import Variant, faulty_group
+from tests.chaos.group_servers import FaultyMember, Variant, faulty_group
 from tests.chaos.second_faults import trial
 from tests.chaos.second_faults.workload import HOLDERS, is_lost
 from tests.chaos.world import is_working
@@ -49,6 +50,7 @@ class Stage(NamedTuple):
     watched: Watched | None
     client: Simpul
     replication: Proxy | None = None
+    """Through which the replicas reach the primary."""
 
 
 class Event(NamedTuple):
@@ -132,7 +134,7 @@ def _lag_preferred_replica_then_fail_over(stage: Stage) -> None:
 
 def _crash_and_restart(stage: Stage) -> None:
     """The append-only file loses its last second, as `appendfsync everysec` allows."""
-    file = stage.watched.primary.append_only_file
+    file = stage.primary.append_only_file
     size = file.stat().st_size
     time.sleep(1)
     stage.primary.kill()
@@ -151,17 +153,27 @@ def _planned_failover(stage: Stage) -> None:
 
 
 def _lose_a_host(stage: Stage) -> None:
-    """The leader, the primary and a sentinel fall silent, and close no connection."""
+    """The leader, the primary and any sentinel beside it fall silent, and close no connection."""
     leader_of(stage.nodes).signal(signal.SIGSTOP)
     stage.primary.pause()
-    stage.watched.sentinels[0].pause()
+    if stage.watched:
+        stage.watched.sentinels[0].pause()
     _promotion(stage)
 
 
 def _lag_then_fail_over(stage: Stage) -> None:
-    stage.replication.hold()
+    replica_ports = set(map(_port_of_link, stage.replicas))
+    stage.replication.hold(replica_ports.__contains__)
     time.sleep(1)  # the length of the fault
-    _kill_the_primary(stage)
+    stage.primary.kill()
+    stage.replication.stop()
+    _promotion(stage)
+
+
+def _port_of_link(replica: RedisServer) -> int:
+    """The local port of its connection to the primary."""
+    link = wait_until(lambda: ask(replica, "CLIENT", "LIST", "TYPE", "master"), "a link to the primary")
+    return int(re.findall(r"laddr=\S+:(\d+)", str(link))[0])
 
 
 EVENTS = {
@@ -192,6 +204,9 @@ ON_GROUP = {
     "leader": EVENTS["leader"].name,
     "preferred": EVENTS["preferred"].name,
     "planned": "`simpul redis failover`",
+    "crash": EVENTS["crash"].name,
+    "lag": EVENTS["lag"].name,
+    "host": "a host is lost: the leader and the primary",
 }
 """The events that also run on a replication group, as `group-…`, with the names of their rows."""
 EVENTS |= {
@@ -215,14 +230,28 @@ SECOND_FAULTS = {
 """Scenarios of tests/chaos/second_faults, with the names of their rows."""
 
 
+def _put_behind_proxy(server: FaultyMember, ways: ProxyThread) -> Proxy:
+    """The nodes use the proxy too, because the leader points every replica at the primary's address in REDIS_URL."""
+    host, _, port = server.address.rpartition(":")
+    proxy = Proxy(ways, int(port))
+    server.address = f"{host}:{proxy.port}"
+    ask(server, "CONFIG", "SET", "replica-announce-port", proxy.port)
+    return proxy
+
+
 @contextmanager
 def _stage(event: Event, folder: Path, overrides: Overrides) -> Iterator[Stage]:
     with ExitStack() as stack:
-        behind = group = replication = None
+        behind = group = None
         replicas: Sequence[RedisServer] = ()
+        proxies: dict[RedisServer, Proxy] = {}
+        ways = ProxyThread()
+        stack.callback(ways.stop)
         if event.is_group:
             variant = Variant(OWN_FLAVOUR, has_tls=True, announces_host=True, has_user=True)
             group = stack.enter_context(faulty_group(folder / "redis", variant))
+            if event.happen is _lag_then_fail_over:
+                proxies = {server: _put_behind_proxy(server, ways) for server in group.servers}
             url = group.url
         elif event.has_replicas:
             behind = stack.enter_context(watched(folder / "redis", OWN_FLAVOUR, 2, overrides=overrides))
@@ -232,10 +261,8 @@ def _stage(event: Event, folder: Path, overrides: Overrides) -> Iterator[Stage]:
             primary = RedisServer(folder / "redis", OWN_FLAVOUR, "--appendonly", "yes").start()
             stack.callback(primary.kill)
             url = primary.url
-        if event.happen is _lag_then_fail_over:
-            ways = ProxyThread()
-            stack.callback(ways.stop)
-            replication = Proxy(ways, primary.port)
+        if behind and event.happen is _lag_then_fail_over:
+            replication = proxies[primary] = Proxy(ways, primary.port)
             for replica in behind.replicas:
                 ask(replica, "REPLICAOF", "127.0.0.1", replication.port)
             wait_until(lambda: replication.connections == 2, "the replicas to follow through the proxy")
@@ -247,7 +274,7 @@ def _stage(event: Event, folder: Path, overrides: Overrides) -> Iterator[Stage]:
             wait_until(lambda: all(complete_replicas(node) == 2 for node in nodes), "the replicas to be in sync")
         client = Simpul([node.url for node in nodes])
         stack.callback(client.close)
-        yield Stage(nodes, primary, replicas, behind, client, replication)
+        yield Stage(nodes, primary, replicas, behind, client, proxies.get(primary))
 
 
 class _Program:

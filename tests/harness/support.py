@@ -238,6 +238,11 @@ class RedisServer:
         command = [self.binary, "--port", str(self.port), "--bind", "127.0.0.1", "--dir", str(self.folder)]
         return [*command, "--save", "", "--logfile", str(self.folder / "server.log"), *self._options, *options]
 
+    @property
+    def append_only_file(self) -> Path:
+        """The part that Redis appends to."""
+        return max(self.folder.rglob("*.aof"), key=lambda file: file.stat().st_mtime)
+
     def client(self, **options: Any) -> "redis.Redis":
         options.setdefault("socket_timeout", DEADLINE_S)  # the default of redis-py is too short for a busy machine
         return redis.Redis(host="127.0.0.1", port=self.port, protocol=2, driver_info=_DRIVER, **options)

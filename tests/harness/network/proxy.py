@@ -135,6 +135,11 @@ class Proxy:
             if subscriptions if connection.has_subscribed else links:
                 connection.abort()
 
+    def stop(self) -> None:
+        """End every connection. The kernel refuses new ones, as at the port of a process that has died."""
+        self._thread.proxies.remove(self)
+        self._thread.loop.call_soon_threadsafe(self.close)
+
     def close(self) -> None:
         """Listen no more, and end every connection. To be called on the loop of the proxies."""
         self._thread.loop.remove_reader(self._listener)

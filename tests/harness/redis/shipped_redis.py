@@ -45,11 +45,6 @@ class ConfiguredServer(RedisServer):
         self.folder.mkdir(parents=True)
         self.conf.write_text(conf_text(settings))
 
-    @property
-    def append_only_file(self) -> Path:
-        """The part that Redis appends to."""
-        return max(self.folder.rglob("*.aof"), key=lambda file: file.stat().st_mtime)
-
     def command(self, *options: str) -> list[str]:
         env = [f"{name}={value}" for name, value in self.env.items()]
         return ["sh", "-c", 'exec env "$@" >> "$0" 2>&1', str(self.log), *env, *self.start_command, *options]
