@@ -1,6 +1,8 @@
 """All servers of a replication group restart, with or without their volumes."""
 
+import os
 import shutil
+import subprocess
 
 from tests.cluster.redis_group.status import (
     cut_power,
@@ -12,6 +14,7 @@ from tests.cluster.redis_group.status import (
     wait_for_text,
     wait_until_on_disk,
 )
+from tests.harness.manual_pages import Page, page
 from tests.harness.redis.replication_group import PATIENT, GroupMember
 from tests.harness.support import founders, wait_until
 
@@ -73,6 +76,26 @@ def test_server_with_writes_that_the_others_lost_is_never_overwritten(group, nod
     node.ok("/cluster/fail-over", address=latest.address, accept_loss=True)
     group.wait_until_in_sync(node)
     assert message_ids(node) == ["first", "second"]
+
+
+def test_manual_restores_a_snapshot_on_servers_that_were_set_up_by_hand(group, node, tmp_path):
+    manual = page("docs/operate/backup.md")
+    (restore,) = Page(manual.path, manual.section("On other servers")).blocks
+    publish(node, "saved")
+    primary, target, _ = group.wait_until_in_sync(node)
+    primary.kept_client().save()
+    snapshot = shutil.copy(primary.folder / "dump.rdb", tmp_path / "redis.rdb")
+    publish(node, "later")
+    cut_power(group.servers)
+    for server in group.servers:
+        move_volume_aside(server)
+    target.folder.mkdir()
+    subprocess.run(["sh", "-c", restore.text], cwd=target.folder, env={**os.environ, "SNAPSHOT": snapshot}, check=True)
+    for server in group.servers:
+        server.start()
+    node.ok("/cluster/fail-over", address=target.address, accept_loss=True)
+    group.wait_until_in_sync(node)
+    assert message_ids(node) == ["saved"]
 
 
 def test_log_from_a_backup_does_not_undo_a_later_failover(group, node, tmp_path):
