@@ -6,6 +6,9 @@
 
 x-server: &server
   image: ${SIMPUL_REDIS_IMAGE:-redis:7}
+  # Redis serves nobody while it looks up a name. Docker asks the machine's DNS server for that of a stopped primary,
+  # and if that server is silent, both replicas would hang for 10 s at a time.
+  dns_opt: ["timeout:1", "attempts:1"]
   # The data is in /data/group, because any of the three volumes can miss writes. Where a single Redis expects its data,
   # it finds links to a text, which it prints as an error. It would otherwise start with old data, or with none.
   entrypoint:
