@@ -71,6 +71,9 @@ def make_primary(namespace: Namespace, server: str) -> None:
     namespace.wait_for(redis_cli(server, "info replication"), r"role:master.*state=online.*state=online")
     namespace.run(redis_cli(server, "config set replica-priority 100"))
     wait_until_healthy(namespace)
+    # A sentinel that has last seen the old primary in that role would undo its next promotion.
+    replicas = "\n".join(redis_cli(pod, "-p 26379 sentinel replicas simpul") for pod in SERVERS)
+    namespace.wait_for(replicas, r"(role-reported slave.*?){6}")
 
 
 def secrets_of(namespace: Namespace) -> str:

@@ -219,7 +219,8 @@ class TestFailedSteps:
         shop.follow("--replicas=0")
         shop.follow("delete pvc", BACKUP)
         shop.run("kubectl scale statefulset/$NAME --replicas=3")
-        shop.fail(shop.manual("simpul adopt", BACKUP).replace("< backup/cluster.json", "< /dev/null"))
+        # Not an empty input, whose end containerd 1.6 sometimes does not pass on.
+        shop.fail(shop.manual("simpul adopt", BACKUP).replace("< backup/cluster.json", "<<< damaged"))
         shop.wait_for_voters()
         assert "simpul cluster import" in shop.fail(shop.manual("create job", BACKUP))
         shop.follow("simpul adopt", BACKUP)
