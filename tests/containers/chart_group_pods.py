@@ -7,6 +7,7 @@ import os
 import re
 import shlex
 import signal
+from pathlib import Path
 
 import pytest
 
@@ -23,7 +24,7 @@ from tests.containers.chart_recovery_pods import (
     upgrade_only_the_chart,
     upgrade_the_image,
 )
-from tests.containers.checkout import HANG_S, procedure
+from tests.containers.checkout import HANG_S, failing_program, procedure
 from tests.containers.namespace import MANUAL, Namespace
 from tests.containers.pods import WORKS, image, namespace, required
 
@@ -126,26 +127,52 @@ class TestGroup:
             shop.run('kubectl delete pod -l "app in ($NAME, $NAME-redis)"')
             wait_until_in_sync(shop)
 
-    def test_password_is_changed_while_all_pods_are_stopped(self, shop: Namespace) -> None:
-        with shop.ledger("the password is changed", lease_s=LONG_LEASE_S):
-            stop_all_pods(shop)
+    def test_password_is_changed_after_an_attempt_that_left_out_the_stop(self, shop: Namespace) -> None:
+        make_primary(shop, SERVERS[0])
+        with shop.ledger("the primary restarts with another password than the other pods"):
             shop.run("""
                 kubectl patch secret $NAME -p '{"stringData": {"REDIS_PASSWORD": "changed"}}'
-                kubectl scale statefulset/$NAME-redis --replicas=3
+                kubectl delete pod $NAME-redis-0
             """)
+            shop.wait_for_status("(?i)password")
+            shop.wait_for(f"kubectl get pod {SERVERS[0]}", "0/1 Running")
+        with shop.ledger("the password is changed", lease_s=LONG_LEASE_S):
+            stop_all_pods(shop)
+            shop.run("kubectl scale statefulset/$NAME-redis --replicas=3")
             shop.follow("--replicas=3")
             wait_until_in_sync(shop)
         assert shop.run(redis_cli(SERVERS[0], "config get masterauth")).split()[1] == "changed"
 
-    def test_renewed_certificate_is_served_and_survives_a_failover(self, shop: Namespace) -> None:
-        with shop.ledger("the certificate is renewed"):
-            shop.follow("tls.serial")
+    def test_renewed_certificate_replaces_one_with_a_wrong_key_and_survives_a_failover(self, shop: Namespace) -> None:
+        with shop.ledger("the certificate is renewed, after a failed attempt"):
+            shop.run("""
+                certificate=$(kubectl get secret $NAME-ca -o 'jsonpath={.data.tls\\.crt}')
+                kubectl patch secret $NAME-tls -p '{"data": {"tls.crt": "'$certificate'"}}'
+            """)
+            shop.wait_for_status("(keeps its previous certificate.*){3}")
+            for server in SERVERS:
+                shop.wait_for(f"kubectl logs {server}", "Failed to load private key")
+            shop.run(f"{SIMPUL} redis failover; {SIMPUL} redis wait")
+            shop.run(f"{shop.manual('tls.serial').strip()} --force-conflicts")
             renewed = shop.run("kubectl get secret $NAME-tls -o jsonpath={.data.tls\\\\.crt} | base64 -d")
             for server in SERVERS:
                 code = shlex.quote(f"import ssl; print(ssl.get_server_certificate({(server, 6379)}))")
                 shop.wait_for(f"kubectl exec $NAME-0 -- python3 -c {code}", re.escape(" ".join(renewed.split())))
             shop.run(f"{SIMPUL} redis failover")
             wait_until_in_sync(shop)
+
+    def test_ca_is_replaced_after_a_failed_upgrade(self, shop: Namespace) -> None:
+        read_ca = "kubectl get secret $NAME-tls -o 'jsonpath={.data.ca\\.crt}'"
+        old_ca = shop.run(read_ca)
+        publish_jobs(shop, "ca", 5)
+        stop_all_pods(shop)
+        shop.run("kubectl delete secret $NAME-ca")
+        assert "misspelt" in shop.fail(f"{UPGRADE} --set misspelt=1")
+        shop.run(UPGRADE)
+        wait_until_in_sync(shop)
+        shop.run("kubectl delete pod -l app=shop-worker; kubectl rollout status deployment/shop-worker")
+        assert shop.run(read_ca) != old_ca
+        assert count_jobs(shop, "ca") == 5
 
     def test_rollout_of_a_newer_redis_loses_nothing(self, shop: Namespace, pytestconfig: pytest.Config) -> None:
         if not (newer := pytestconfig.getoption("--newer-redis-image")):
@@ -164,21 +191,23 @@ class TestGroupRestore:
         publish_jobs(shop, "restored", 1)
         make_primary(shop, SERVERS[2])
         token = new_token(shop)
-        with shop.start(shop.manual(RESTORE, BACKUP)) as restoring:
-            assert any("redis-0: restored" in line for line in restoring.stdout)
-            os.killpg(restoring.pid, signal.SIGTERM)
-            restoring.communicate(timeout=HANG_S)
-        shop.run("kubectl scale statefulset/$NAME-redis --replicas=3")
-        for server in SERVERS:
-            shop.wait_for(f"kubectl logs {server}", "restore of this volume has not finished")
-        shop.follow(RESTORE, BACKUP)
-        wait_until_in_sync(shop)
+        with shop.ledger("an interrupted restore", lease_s=LONG_LEASE_S, keeps_jobs=False):
+            with shop.start(shop.manual(RESTORE, BACKUP)) as restoring:
+                assert any("redis-0: restored" in line for line in restoring.stdout)
+                os.killpg(restoring.pid, signal.SIGTERM)
+                restoring.communicate(timeout=HANG_S)
+            shop.run("kubectl scale statefulset/$NAME-redis --replicas=3")
+            for server in SERVERS:
+                shop.wait_for(f"kubectl logs {server}", "restore of this volume has not finished")
+            shop.follow(RESTORE, BACKUP)
+            wait_until_in_sync(shop)
         assert count_jobs(shop, "restored") == 5
         assert new_token(shop) > token
 
         server, before = shop.follow("was-primary", BACKUP).split()
         assert server == SERVERS[2]
-        shop.follow("$BEFORE", BACKUP, SERVER=server, BEFORE=before)
+        with shop.ledger("a restore is undone", lease_s=LONG_LEASE_S, keeps_jobs=False):
+            shop.follow("$BEFORE", BACKUP, SERVER=server, BEFORE=before)
         assert count_jobs(shop, "restored") == 6
 
     def test_backup_is_restored_into_a_new_release_on_empty_volumes(self, shop: Namespace) -> None:
@@ -225,6 +254,17 @@ class TestMove:
             progress = re.findall(r"(\S+):6379 has generation (\d+), round (\d+)", copies)
             best, _, _ = max(progress, key=lambda found: (int(found[1]), int(found[2])))
             previous.run(NAME_PRIMARY.replace("$NAME-redis-0", best))
+            wait_until_in_sync(previous)
+
+    @pytest.mark.parametrize("last_call", ["scale*learners*", "*group.conf", "scale*redis*"])
+    def test_group_starts_again_after_an_interrupted_stop(
+        self, previous: Namespace, last_call: str, tmp_path: Path
+    ) -> None:
+        make_primary(previous, SERVERS[1])
+        with previous.ledger(f"stop-in-sync fails after `kubectl {last_call}`", lease_s=LONG_LEASE_S):
+            advice = previous.fail(f"{failing_program(tmp_path, 'kubectl', last_call)}\n{STOP}")
+            (restart,) = re.findall(r"kubectl scale .*--replicas=3", advice)
+            previous.run(restart)
             wait_until_in_sync(previous)
 
     def test_release_moves_back_to_sentinel(self, previous: Namespace) -> None:

@@ -28,6 +28,14 @@ def procedure(page_name: str, *headings: str) -> list[str]:
     return [block.text for heading in headings for block in Page(whole.path, whole.section(heading)).blocks]
 
 
+def failing_program(folder: Path, name: str, pattern: str) -> str:
+    """Assigns a PATH whose program `name` loses its connection after each call whose arguments match."""
+    wrapper = folder / name
+    wrapper.write_text(f'#!/bin/sh\n{shutil.which(name)} "$@" || exit\ncase "$*" in {pattern}) exit 1 ;; esac\n')
+    wrapper.chmod(0o755)
+    return f"PATH={folder}:$PATH"
+
+
 class Checkout:
     def __init__(self, folder: Path, **env: str) -> None:
         self.folder = folder

@@ -446,10 +446,14 @@ def test_restore_on_a_new_machine_brings_back_jobs_and_keys(checkout: Checkout) 
     assert f"API keys: {len(keys)}" in checkout.run(f"{BACK_UP} 2>&1")
 
 
+def network_header(checkout: Checkout) -> str:
+    """The commands at the top of network.yml."""
+    return "\n".join(re.findall(r"^#   (.*)", (checkout.folder / "docker/network.yml").read_text(), re.MULTILINE))
+
+
 def test_network_header_adds_tls_and_keys_to_a_cluster_that_has_run(checkout: Checkout) -> None:
     publish("n1", "orders/old")
-    header = re.findall(r"^#   (.*)", (checkout.folder / "docker/network.yml").read_text(), re.MULTILINE)
-    checkout.run("\n".join(header))
+    checkout.run(network_header(checkout))
     key = checkout.run(f"{COMPOSE} exec -T n2 simpul keys create reader --allow queue:consume:orders/")
     consumer = "SSL_CERT_FILE=docker/certs/ca.pem SIMPUL_URL=https://localhost:8002 simpul queue consume orders/old"
     assert "key" in checkout.run(f"! {consumer} 2>&1")

@@ -4,14 +4,13 @@ The tests run in order on one cluster, and print the pause of each event.
 """
 
 import re
-import shutil
 from collections.abc import Iterator
 from contextlib import AbstractContextManager
 from pathlib import Path
 
 import pytest
 
-from tests.containers.checkout import HANG_S, Checkout, example, procedure
+from tests.containers.checkout import HANG_S, Checkout, example, failing_program, procedure
 from tests.containers.compose import (
     ADOPT,
     BACK_UP,
@@ -23,6 +22,8 @@ from tests.containers.compose import (
     call,
     checkout,
     inspect,
+    network_header,
+    publish,
     ready_count,
     restore_on_a_new_machine,
     wait_until_healthy,
@@ -60,8 +61,10 @@ def group(checkout: Checkout) -> Iterator[Checkout]:
     checkout.run("docker compose down --volumes")
 
 
-def under_load(group: Checkout, event: str, lease_s: int = 30) -> AbstractContextManager[None]:
-    return ledger(group, f"docker exec {PUBLISHER}", event, lease_s=lease_s)
+def under_load(
+    group: Checkout, event: str, lease_s: int = 30, *, keeps_jobs: bool = True
+) -> AbstractContextManager[None]:
+    return ledger(group, f"docker exec {PUBLISHER}", event, lease_s=lease_s, keeps_jobs=keeps_jobs)
 
 
 def wait_until_in_sync(group: Checkout) -> None:
@@ -78,11 +81,7 @@ def log_of(group: Checkout, server: str) -> str:
 
 
 def failing_docker(folder: Path, pattern: str) -> str:
-    """A PATH with a `docker` that loses its connection after the first call whose arguments match."""
-    wrapper = folder / "docker"
-    wrapper.write_text(f'#!/bin/sh\n{shutil.which("docker")} "$@" || exit\ncase "$*" in {pattern}) exit 1 ;; esac\n')
-    wrapper.chmod(0o755)
-    return f"PATH={folder}:$PATH"
+    return failing_program(folder, "docker", pattern)
 
 
 def test_cluster_enters_the_group_with_its_data(group: Checkout) -> None:
@@ -100,6 +99,20 @@ def test_fault_of_the_primary_loses_nothing(group: Checkout, fault: str) -> None
         group.run(f"docker compose {fault} redis2")
         add_job("faults", fault)
         group.run(f"docker compose {'unpause' if fault == 'pause' else 'start'} redis2")
+        wait_until_in_sync(group)
+
+
+def test_primary_whose_name_is_gone_is_replaced_by_a_replica_with_short_lookups(group: Checkout) -> None:
+    """The printed pause depends on those options only if the machine's DNS server is silent."""
+    for server in SERVERS:
+        assert "timeout:1 attempts:1" in group.run(f"docker compose exec -T {server} cat /etc/resolv.conf")
+    make_primary(group, "redis2")
+    with under_load(group, "the primary leaves the network"):
+        group.run("docker network disconnect simpul-test_default simpul-test-redis2-1")
+        for replica in ("redis", "redis3"):  # which then looks the name up, as after a stop of the primary
+            group.run(f"docker exec simpul-test-{replica}-1 redis-cli client kill type master")
+        add_job("faults", "disconnect")
+        group.run("docker network connect --alias redis2 simpul-test_default simpul-test-redis2-1")
         wait_until_in_sync(group)
 
 
@@ -152,16 +165,21 @@ def test_interrupted_restore_starts_no_server_and_is_finished_and_undone(group: 
     hold = {"resource": "restored", "owner": "alice", "ttl_ms": 3_600_000, "request_id": "restored"}
     token = call("n1", "/lock/acquire", **hold)["token"]
 
-    assert "repeat this command" in group.run(f"! {failing_docker(tmp_path, '*set-aside*')} {RESTORE} 2>&1")
-    group.run(f"docker compose start {' '.join(SERVERS)}")
-    wait_until(lambda: all("A restore has not" in log_of(group, server) for server in SERVERS), "the refusals", HANG_S)
-    group.run(RESTORE)
+    def all_refuse_to_start() -> bool:
+        return all("A restore has not" in log_of(group, server) for server in SERVERS)
+
+    with under_load(group, "an interrupted restore", LONG_LEASE_S, keeps_jobs=False):
+        assert "repeat this command" in group.run(f"! {failing_docker(tmp_path, '*set-aside*')} {RESTORE} 2>&1")
+        group.run(f"docker compose start {' '.join(SERVERS)}")
+        wait_until(all_refuse_to_start, "the refusals", HANG_S)
+        group.run(RESTORE)
     assert ready_count("restored") == 1
     assert [holder["token"] for holder in call("n2", "/lock/restored")["holders"]] == [token]
 
     (before,) = group.run(LIST_PREVIOUS).split()
     assert before.startswith("redis3/")
-    group.run(f"BEFORE={before}\n{UNDO}")
+    with under_load(group, "a restore is undone", LONG_LEASE_S, keeps_jobs=False):
+        group.run(f"BEFORE={before}\n{UNDO}")
     assert ready_count("restored") == 2
 
 
@@ -169,9 +187,10 @@ def test_interrupted_restore_is_given_up_while_the_primary_has_its_data(group: C
     add_job("given-up", "given-up")
     make_primary(group, "redis3")
     listed = group.run(LIST_PREVIOUS)
-    group.run(f"! {failing_docker(tmp_path, '*set-aside*')} {RESTORE}")
-    assert group.run(LIST_PREVIOUS) == listed
-    group.run(example(PAGE, "restore-unfinished"))
+    with under_load(group, "a restore is given up", LONG_LEASE_S):
+        group.run(f"! {failing_docker(tmp_path, '*set-aside*')} {RESTORE}")
+        assert group.run(LIST_PREVIOUS) == listed
+        group.run(example(PAGE, "restore-unfinished"))
     assert ready_count("given-up") == 1
     wait_until_in_sync(group)
 
@@ -213,10 +232,24 @@ def test_group_is_restored_on_a_new_machine(group: Checkout) -> None:
 
 
 def test_upgrade_to_a_newer_redis_loses_nothing(group: Checkout, pytestconfig: pytest.Config) -> None:
-    """Comes last, because the image of the nodes may be unable to check the snapshots of that Redis."""
+    """Comes after the backups, because the image of the nodes may be unable to check the snapshots of that Redis."""
     if not (newer := pytestconfig.getoption("--newer-redis-image")):
         pytest.skip("give an image with a later Redis as --newer-redis-image")
     make_primary(group, "redis3")
     with under_load(group, "Redis is upgraded to a later version"):
-        group.run(f"export SIMPUL_REDIS_IMAGE={newer}\n{UPGRADE_REDIS}")
+        group.env["SIMPUL_REDIS_IMAGE"] = newer
+        group.run(UPGRADE_REDIS)
     assert {inspect(group, server)["Config"]["Image"] for server in SERVERS} == {newer}
+
+
+def test_group_gets_tls_and_keys_and_still_fails_over(group: Checkout) -> None:
+    """Comes last, because the other tests have no key."""
+    publish("n1", "orders/secured")
+    make_primary(group, "redis2")
+    group.run(network_header(group).replace("network.yml", "network.yml:docker/replicas.yml"))
+    group.env["COMPOSE_FILE"] += ":docker/network.yml"
+    key = group.run(f"{IN_NODE} simpul keys create reader --allow queue:consume:orders/")
+    group.run(f"{IN_NODE} simpul redis wait; docker compose kill redis2")
+    consumer = "SSL_CERT_FILE=docker/certs/ca.pem SIMPUL_URL=https://localhost:8002 simpul queue consume orders/secured"
+    assert group.run(f"SIMPUL_KEY={key} {consumer}") == "orders/secured"
+    group.run(f"docker compose up -d --wait; {IN_NODE} simpul redis wait")

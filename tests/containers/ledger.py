@@ -12,7 +12,13 @@ SHOP = Path(__file__).with_name("shop.py")
 
 @contextmanager
 def ledger(
-    checkout: Checkout, in_container: str, event: str, *, keeps_lock: bool = True, lease_s: int = 30
+    checkout: Checkout,
+    in_container: str,
+    event: str,
+    *,
+    keeps_lock: bool = True,
+    keeps_jobs: bool = True,
+    lease_s: int = 30,
 ) -> Iterator[None]:
     """Fails if an acknowledged job or a held lock is lost. Prints the pause of the writes.
 
@@ -28,6 +34,6 @@ def ledger(
     assert process.returncode == 0, errors
     outcome = json.loads(output)
     print(f"\n{event}: {outcome}")
-    assert outcome["acknowledged"] > 0
-    assert outcome["lost"] == 0
+    assert outcome["lost"] < outcome["acknowledged"]
+    assert outcome["lost"] == 0 or not keeps_jobs
     assert outcome["has_lock"] or not keeps_lock, errors

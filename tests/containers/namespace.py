@@ -120,8 +120,8 @@ class Namespace(Checkout):
         assert int(rounds) > 0
         print(f"{int(rounds)} rounds of load\n{errors}")
 
-    def ledger(self, event: str, *, keeps_lock: bool = True, lease_s: int = 30) -> AbstractContextManager[None]:
-        return ledger(self, "kubectl exec deployment/shop-worker --", event, keeps_lock=keeps_lock, lease_s=lease_s)
+    def ledger(self, event: str, **options: Any) -> AbstractContextManager[None]:
+        return ledger(self, "kubectl exec deployment/shop-worker --", event, **options)
 
     def start_redis(self, name: str) -> str:
         """Starts a pod and a Service that stand in for a managed Redis, and returns the URL."""
