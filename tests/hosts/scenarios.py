@@ -413,6 +413,20 @@ class TestGroup(InstalledHosts):
         site.wait_until_healthy()
         assert site.as_client("simpul queue consume restored --max 5").split() == ["1", "2"]
 
+    def test_restore_without_a_dead_host_is_not_undone_by_its_return(self, site: Site) -> None:
+        dead = site.hosts[0]
+        site.as_client("simpul queue publish dead-host 1")
+        site.type(BACK_UP)
+        site.operate("simpul redis failover 10.0.0.1:6379 && simpul redis wait")
+        site.as_client("simpul queue publish dead-host 2")
+        steps = PREPARE + SWAP + START_RESTORED + NAME_RESTORED.replace(" && simpul redis wait", "")
+        with site.ledger("a restore without a dead host", lease_s=OUTAGE_LEASE_S, may_lose=True):
+            dead.cut_power()
+            site.operate(steps.replace("10.0.0.1 10.0.0.2", "10.0.0.2").replace("10.0.0.1", "10.0.0.2"))
+        power_on_in_order([dead])
+        site.wait_until_healthy()
+        assert site.as_client("simpul queue consume dead-host --max 5") == "1\n"
+
     def test_new_nodes_adopt_a_restored_group(self, site: Site) -> None:
         site.as_client("simpul queue publish adopted 1")
         site.type(BACK_UP)
@@ -426,6 +440,21 @@ class TestGroup(InstalledHosts):
         site.operate(f"simpul adopt {old_id} --quarantine-ms 0\nsimpul cluster import backup/cluster.json")
         site.wait_until_healthy()
         assert site.as_client("simpul queue consume adopted --max 5") == "1\n"
+
+    def test_upgrade_of_the_nodes_is_repeated_after_a_failure_and_leaves_redis_alone(self, site: Site) -> None:
+        def redis_of(host: Container) -> str:
+            return host.run("systemctl show --property=MainPID,ExecStart simpul-redis")
+
+        before = list(map(redis_of, site.hosts))
+        site.type(f"sed -i s/post1/post2/ service/simpul_server/__init__.py\n{BUILD}")
+        with site.ledger("an upgrade of the nodes") as result:
+            with unreachable_by_ssh(site.hosts[1]):
+                site.type(f"! {UPGRADE}")
+            site.type(f"{UPGRADE}. .venv/bin/activate\n{ACTIVATE}")
+        assert result["errors"] == 0
+        assert all(".post2," in host.run("simpul version") for host in site.hosts)
+        assert list(map(redis_of, site.hosts)) == before
+        assert_no_sentinel(site)
 
     def test_redis_is_upgraded_after_a_failed_attempt(self, site: Site) -> None:
         """The image has one version of Debian's package, so a stand-in for apt-get installs Redis 8."""
