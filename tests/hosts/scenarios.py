@@ -442,8 +442,8 @@ class TestGroup(InstalledHosts):
         assert site.as_client("simpul queue consume adopted --max 5") == "1\n"
 
     def test_upgrade_of_the_nodes_is_repeated_after_a_failure_and_leaves_redis_alone(self, site: Site) -> None:
-        def redis_of(host: Container) -> str:
-            return host.run("systemctl show --property=MainPID,ExecStart simpul-redis")
+        def redis_of(host: Container) -> tuple[str, str]:
+            return redis_pid(host), host.run("systemctl cat simpul-redis")
 
         before = list(map(redis_of, site.hosts))
         site.type(f"sed -i s/post1/post2/ service/simpul_server/__init__.py\n{BUILD}")
