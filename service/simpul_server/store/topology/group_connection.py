@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Collection, Iterable
 from contextlib import closing
 from ipaddress import ip_address
+from math import inf
 from typing import Any
 
 import hiredis
@@ -23,6 +24,8 @@ from simpul_server.store.topology.group_view import Marks, ServerView, view_of
 TIMEOUT_S = 2.0
 NAME_CHECK_S = 2.0
 """How often the leader checks that a server's name still leads to the process at the other end of its connection."""
+RECENT_LOOKUP_S = 0.25
+"""The result of a lookup confirms a new connection for this long. No server takes over an IP address that quickly."""
 CONNECTION_ERRORS = (DialError, SimpulError, TimeoutError)
 """What the coroutines of this module raise."""
 
@@ -140,7 +143,7 @@ class RoleConnection(ServerConnection):
 
     The leader tells the other servers to replicate a name, so that name must lead to the process that it has judged.
     Containers that restart together can swap their IP addresses. So this connection never uses a remembered address,
-    and ends when its name leads elsewhere.
+    checks its name once it is open, and ends when its name leads elsewhere.
     """
 
     def __init__(self, url: RedisUrl, address: str, partition: Partition, cluster_id: str) -> None:
@@ -156,6 +159,7 @@ class RoleConnection(ServerConnection):
     ) -> None:
         """Opens the connection. `own_names` are this leader's open ones, because a server may have two addresses."""
         await self.open(self.name, TIMEOUT_S, address_age_s_max=0)
+        await self._confirm_name()
         await self._call("CLIENT SETNAME", self.name)  # `dial` ignores a refusal, and prefers a name in the URL
         await self.check_permissions()
         own_id = await self._call("CLIENT ID")
@@ -174,15 +178,29 @@ class RoleConnection(ServerConnection):
                 raise DialError(f"its name no longer leads to {self._ip_address}")
         return await super().view()
 
-    async def _has_name_moved(self) -> bool:
-        host, _ = split(self._server.address)
-        if is_ip_address(host):
-            return False  # it cannot move, but can differ from the peer's address, as 0.0.0.0 does
+    async def _confirm_name(self) -> None:
+        """An attempt to reach a server that has just stopped stays pending, and succeeds if another server gets its IP
+        address. That server would count twice, so the leader would not wait for the stopped one."""
         try:
-            addresses = await look_up(host)
+            if await self._does_name_lead_here(age_s_max=RECENT_LOOKUP_S):
+                return
+        except OSError as error:
+            raise DialError(f"its name may no longer lead to {self._ip_address}: {error}") from error
+        raise DialError(f"its name no longer leads to {self._ip_address}")
+
+    async def _has_name_moved(self) -> bool:
+        try:
+            return not await self._does_name_lead_here(age_s_max=inf)
         except OSError:
             return False  # an outage of DNS must not look like a lost server
-        return _without_interface(self._ip_address) not in map(_without_interface, addresses)
+
+    async def _does_name_lead_here(self, *, age_s_max: float) -> bool:
+        """Raises OSError if the name has no address."""
+        host, _ = split(self._server.address)
+        if is_ip_address(host):
+            return True  # it cannot move, but can differ from the peer's address, as 0.0.0.0 does
+        addresses = await look_up(host, age_s_max=age_s_max)
+        return _without_interface(self._ip_address) in map(_without_interface, addresses)
 
     async def replicate(self, address: str) -> None:
         """Makes the server replicate `address`, which can erase its data. An empty address makes it a primary."""

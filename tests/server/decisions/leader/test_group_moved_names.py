@@ -4,6 +4,7 @@ import asyncio
 import socket
 import threading
 from contextlib import closing
+from math import inf
 from unittest.mock import AsyncMock, Mock
 
 import pytest
@@ -100,3 +101,38 @@ async def test_leader_does_not_connect_to_the_previous_address_during_a_slow_loo
     names.responds.clear()
     await watch.refresh_patiently()
     assert not watch.observed.views
+
+
+def after_each_dial(monkeypatch, event):
+    dial = group_connection.dial
+
+    async def dial_and_then(*arguments, **options):
+        line = await dial(*arguments, **options)
+        event()
+        return line
+
+    monkeypatch.setattr(group_connection, "dial", dial_and_then)
+    monkeypatch.setattr(group_connection, "NAME_CHECK_S", inf)
+
+
+@pytest.mark.parametrize("address", ["", ELSEWHERE], ids=["gone", "moved"])
+async def test_leader_does_not_use_a_server_that_got_the_ip_address_during_the_connection_attempt(
+    watch, names, monkeypatch, address
+):
+    """Otherwise one server would count as two, and the leader would not wait for a dead one that was in sync."""
+    watch.close()
+    after_each_dial(monkeypatch, lambda: setattr(names, "address", address))
+    monkeypatch.setattr(group_connection, "RECENT_LOOKUP_S", -1)
+    await watch.refresh()
+    (server,) = watch._servers.values()
+    await server.request
+    assert not watch.observed.views
+    assert "127.0.0.1" in str(server.error)
+
+
+async def test_leader_waits_for_no_second_lookup_after_a_quick_connection_attempt(watch, names, monkeypatch):
+    watch.close()
+    after_each_dial(monkeypatch, names.responds.clear)
+    monkeypatch.setattr(group_connection, "RECENT_LOOKUP_S", inf)
+    await refresh_until(watch, lambda: watch.observed.views)
+    assert not names.responds.is_set()
