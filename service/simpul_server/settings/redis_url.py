@@ -249,9 +249,9 @@ def _one_address(host: str, options: dict[str, str]) -> str:
     return _address(host, int(options.get("port", REDIS_PORT)))
 
 
-def server_address(host_and_port: str) -> str:
-    """The address of a Redis server as `RedisUrl.seeds` has it. Raises ValueError."""
-    return _address(host_and_port, REDIS_PORT)
+def server_address(text: str) -> str:
+    """The address of a Redis server as `RedisUrl.seeds` has it, from host:port or a URL. Raises ValueError."""
+    return _address(re.sub(r"^[A-Za-z+]+://", "", text), REDIS_PORT)
 
 
 def _address(host_and_port: str, default_port: int) -> str:

@@ -4,7 +4,7 @@ import pytest
 from redis.asyncio import ConnectionPool
 
 from simpul_server.settings.config import ConfigError, load
-from simpul_server.settings.redis_url import Topology, join, parse, split, without_password
+from simpul_server.settings.redis_url import Topology, join, parse, server_address, split, without_password
 
 
 @pytest.mark.parametrize(
@@ -180,3 +180,27 @@ def test_an_address_survives_being_taken_apart() -> None:
 def test_a_shown_url_of_many_hosts_has_no_password() -> None:
     text = "redis+sentinel://u:s3cret@a:1,b:2/x?sentinel_password=s3cret&db=1"
     assert without_password(text) == "redis+sentinel://u:***@a:1,b:2/x?sentinel_password=***&db=1"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "b",
+        "B:6379",
+        "b:6379/0",
+        "redis://b",
+        "REDIS://b:6379/0",
+        "rediss://:secret@b:6379?ssl_ca_certs=ca",
+        "valkey://b",
+    ],
+)
+def test_address_of_a_server_can_be_its_url(text):
+    """In Compose, `redis` is the name of another server, so the scheme must not be read as the host."""
+    assert server_address(text) == "b:6379"
+
+
+@pytest.mark.parametrize("text", ["redis://", "redis+group://:secret@redis:6379,b:6379", "redis://:secret@b:port"])
+def test_url_without_a_single_server_is_no_address_and_its_password_is_not_shown(text):
+    with pytest.raises(ValueError, match="is not host:port") as caught:
+        server_address(text)
+    assert "secret" not in str(caught.value)
