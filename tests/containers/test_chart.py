@@ -54,6 +54,9 @@ def test_rendered_chart_is_valid_and_restricted(values: str) -> None:
         ("redis.failover=simpul,redis.urlSecret=own", "redis.urlSecret"),
         ("redis.failover=simpul,redis.settings.replica-announce-ip=other", "replica-announce-ip"),
         ("redis.failover=simpul,nodes.settings.SIMPUL_DURABILITY=primary", "SIMPUL_DURABILITY"),
+        ("redis.failover=simpul,nodes.settings.SIMPUL_DURABILITY= primary\n", "SIMPUL_DURABILITY"),
+        ("redis.failover=simpul,nodes.settings.SIMPUL_DURABILITY='primary'", "SIMPUL_DURABILITY"),
+        ('redis.failover=simpul,nodes.settings.SIMPUL_DURABILITY=" Primary"', "SIMPUL_DURABILITY"),
         (
             "redis.failover=simpul,nodes.extraEnv[0].name=SIMPUL_DURABILITY,nodes.extraEnv[0].value=Primary",
             "SIMPUL_DURABILITY",

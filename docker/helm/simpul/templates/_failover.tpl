@@ -16,7 +16,8 @@
 {{- range $values.nodes.extraEnv }}
 {{- if eq .name "SIMPUL_DURABILITY" }}{{ $durability = get . "value" }}{{ end }}
 {{- end }}
-{{- if eq (toString $durability | lower) "primary" }}
+{{- /* Nodes ignore whitespace and quotes around the word. */}}
+{{- if eq (toString $durability | trim | trimAll "'\"" | trim | lower) "primary" }}
 {{- fail "SIMPUL_DURABILITY=primary waits for no replica, so the nodes would refuse to start with redis.failover=simpul. Remove one of the two values" }}
 {{- end }}
 {{- end }}
