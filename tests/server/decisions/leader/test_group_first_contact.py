@@ -36,7 +36,7 @@ async def test_order_after_an_election_waits_for_a_distant_server_but_not_for_a_
     command_for_order = Mock()
     monkeypatch.setattr(control, "command_for_order", command_for_order)
     monkeypatch.setattr(watch, "RoleConnection", slow_connection)
-    group, member = Mock(addresses=tuple(CONNECTS_IN_S)), Mock()
+    group, member = Mock(addresses=tuple(CONNECTS_IN_S), url=Mock(seeds=tuple(CONNECTS_IN_S))), Mock()
     group.link.connects = 0
     member.machine.state.outcomes = {}
     group_control = GroupControl(member, group, Mock(), failover_s=3)

@@ -72,7 +72,11 @@ class Watch:
     def observed(self) -> Observation:
         views = (self.contact(address).view for address in self._servers)
         ready = tuple(view for view in views if view is not None and not view.is_loading)
-        return Observation(self._group.addresses, ready, has_used_primary=self._group.link.connects > 0)
+        group = self._group
+        unlisted = tuple(address for address in group.addresses if address not in group.url.seeds)
+        return Observation(
+            group.addresses, ready, has_used_primary=group.link.connects > 0, unlisted_addresses=unlisted
+        )
 
     def contact(self, address: str) -> Contact:
         server = self._servers.get(address)

@@ -46,6 +46,8 @@ class Observation(NamedTuple):
     """Those that respond, and are not loading."""
     has_used_primary: bool = True
     """Whether this node has worked with an accepted primary since it started. Otherwise, its log may be a backup."""
+    unlisted_addresses: tuple[str, ...] = ()
+    """Those of `addresses` that only the log has. Each may be the former name of a server in REDIS_URL."""
 
 
 def next_primary(observed: Observation, state: State) -> ServerView:
@@ -109,7 +111,7 @@ def _confirmed_by_data(eligible: list[ServerView], observed: Observation, state:
     servers is absent or outdated, one of the rest has the last write.
     """
     current = _with_current_data(observed, state)
-    if len(observed.addresses) - len(current) > minimum_of(state):
+    if len(observed.addresses) - len(current) + len(_duplicates(observed)) > minimum_of(state):
         return []
     return [view for view in eligible if all(view.progress >= other.progress for other in current)]
 
@@ -155,6 +157,7 @@ def _best_copy(observed: Observation, state: State) -> ServerView:
             f"no server that responds is known to have all acknowledged writes. Bring back {_listed(absent)}. "
             f"{_OVERRIDE}"
         )
+    _require_distinct_servers(observed)
     _require_kept_data(observed, state, former, current)
     # If a server is still at the log's generation and another is beyond it, each may have writes that the other lacks.
     if is_log_outdated(own, state) and any(view.progress.generation == state.generation for view in own):
@@ -174,6 +177,23 @@ def _best_copy(observed: Observation, state: State) -> ServerView:
     if is_self_appointed(best, state) and not is_newer_than_log(best, state):
         raise NoChoice(f"{best.address} has the best copy, but started as a primary. Restart it with {START_OPTION}")
     return best
+
+
+def _require_distinct_servers(observed: Observation) -> None:
+    """A name can lead to a sibling that has got the IP address of a dead server, which then seems to be back."""
+    if duplicates := _duplicates(observed):
+        addresses = _listed(view.address for view in observed.views if view.run_id == duplicates[0].run_id)
+        raise NoChoice(
+            f"{addresses} lead to the same server, so another one may be missing. Start it, or correct its name in "
+            f"DNS or in REDIS_URL. {_OVERRIDE}"
+        )
+
+
+def _duplicates(observed: Observation) -> list[ServerView]:
+    """The views of processes that have also responded at an earlier address of REDIS_URL."""
+    listed = [view for view in observed.views if view.address not in observed.unlisted_addresses]
+    run_ids = [view.run_id for view in listed]
+    return [view for position, view in enumerate(listed) if view.run_id in run_ids[:position]]
 
 
 def _formerly_eligible(observed: Observation, state: State) -> set[str]:

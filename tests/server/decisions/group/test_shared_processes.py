@@ -1,0 +1,36 @@
+"""One process responds at two addresses, as when an outdated DNS entry leads to a sibling of a dead server."""
+
+import pytest
+
+from simpul_server.decisions.leader.group.core import choice
+from simpul_server.decisions.leader.group.core.choice import NoChoice
+from tests.server.decisions.group.faults import STARTS
+
+WORLD = STARTS["in sync"]()
+STATE = WORLD.log.state
+FIRST, PRIMARY, LAST = WORLD.observed.views
+
+
+def restarted(view):
+    return view._replace(run_id=f"restarted {view.run_id}", follows="127.0.0.1:0")
+
+
+def test_restarted_sibling_does_not_stand_in_for_a_dead_server():
+    first, last = restarted(FIRST), restarted(LAST)
+    observed = WORLD.observed._replace(views=(first, last._replace(address=PRIMARY.address), last))
+    with pytest.raises(NoChoice, match=f"{PRIMARY.address}, {LAST.address} lead to the same server"):
+        choice.next_primary(observed, STATE)
+
+
+def test_former_address_of_the_primary_may_lead_to_a_server_of_the_url():
+    """REDIS_URL has got other names for the same servers since the last choice."""
+    views = (*map(restarted, (FIRST, PRIMARY, LAST)), restarted(PRIMARY)._replace(address="renamed:6379"))
+    addresses = tuple(view.address for view in views)
+    observed = WORLD.observed._replace(addresses=addresses, views=views, unlisted_addresses=(PRIMARY.address,))
+    assert choice.next_primary(observed, STATE).progress == PRIMARY.progress
+
+
+def test_replica_at_two_addresses_does_not_confirm_a_log_that_may_be_a_backup():
+    views = (LAST._replace(address=PRIMARY.address), LAST)
+    observed = WORLD.observed._replace(views=views, has_used_primary=False)
+    assert choice.eligible_servers(observed, STATE) == []
