@@ -1,6 +1,7 @@
 """The leader replaces the primary of a replication group, and nothing is lost."""
 
 import os
+import re
 
 import pytest
 
@@ -16,6 +17,7 @@ from tests.cluster.redis_group.status import (
 )
 from tests.harness.clients.traffic import consume_all, load
 from tests.harness.nodes.raft_cluster import kill, leader_of, others
+from tests.harness.redis.redis_servers import ask
 from tests.harness.redis.replication_group import PATIENT, server_states
 from tests.harness.support import cluster, wait_until
 
@@ -174,3 +176,28 @@ def test_chosen_replica_that_refuses_its_promotion_is_replaced(group, node, comm
     publish(node, "after")
     assert message_ids(node) == ["before", "after"]
     assert node.get("/cluster").json["data_losses"] == []
+
+
+@pytest.mark.parametrize("event", ["demotion", "restart"])
+def test_node_whose_chosen_server_is_a_replica_responds_with_store_unavailable(tmp_path, group, event):
+    """Each failover has such a moment, which lasts here for lack of a leader. After `store_read_only`, clients would
+    pause for a second, and be told to change REDIS_URL."""
+    with cluster(tmp_path, group.url, **PATIENT) as nodes:
+        primary, *_ = group.wait_until_in_sync(nodes[0])
+        leader = leader_of(nodes)
+        survivor, third = others(nodes, leader)
+        kill(third)
+        kill(leader)
+        logged = len(survivor.log.read_text())
+        if event == "demotion":
+            ask(primary, "REPLICAOF", "127.0.0.1", 0)
+        else:
+            primary.kill()
+            primary.start()
+        wait_until(
+            lambda: re.search("is not in use: .*(role is slave|it is a replica)", survivor.log.read_text()[logged:]),
+            "the node to find a replica",
+        )
+        refusal = survivor.post("/cache/put", {"key": "k", "value": 1}).json
+        assert refusal["code"] == "store_unavailable"
+        assert "it is a replica" in refusal["detail"]

@@ -5,7 +5,7 @@ The node asks no server for its role. It uses only the address that the log name
 
 from functools import partial
 
-from simpul_server.error_registry import ClusterForeign
+from simpul_server.error_registry import ClusterForeign, StoreReadOnly
 from simpul_server.keys import Partition
 from simpul_server.runtime.throttled_call import ThrottledCall
 from simpul_server.settings.redis_url import RedisUrl, Server
@@ -20,6 +20,7 @@ _LEADER_WITHOUT_GROUP = (
     "this node's REDIS_URL names a replication group, and the leader's does not. To enter a group, stop all nodes, and "
     "start them with the same URL"
 )
+_NOT_THE_PRIMARY = "it is a replica, and this node waits for the leader to promote it or to name another primary"
 
 
 def default_minimum(url: RedisUrl) -> int:
@@ -55,6 +56,14 @@ class Group:
         if not self._address:
             raise DialError("the leader has not chosen a primary yet")
         return self.url.server(self._address)
+
+    def why_no_primary(self, error: Exception) -> str:
+        """What callers are told instead of the error of a failed connection; empty if there is nothing better.
+
+        In each failover, a node can reach the chosen server just before its promotion. StoreReadOnly would make clients
+        pause for a second, which is several times as long as the failover takes.
+        """
+        return self.notice.blocker or (_NOT_THE_PRIMARY if isinstance(error, StoreReadOnly) else "")
 
     def follow(self, address: str, cluster_id: str) -> None:
         """Call this after each decision, with the address that the log names, if any. A link that has no connection
