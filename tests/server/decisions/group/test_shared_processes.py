@@ -34,3 +34,29 @@ def test_replica_at_two_addresses_does_not_confirm_a_log_that_may_be_a_backup():
     views = (LAST._replace(address=PRIMARY.address), LAST)
     observed = WORLD.observed._replace(views=views, has_used_primary=False)
     assert choice.eligible_servers(observed, STATE) == []
+
+
+def test_former_address_of_the_primary_does_not_let_a_sibling_stand_in_for_it():
+    """REDIS_URL had IP addresses, and now has names. In the restart, a sibling has got the primary's IP address."""
+    first, last = restarted(FIRST), restarted(LAST)
+    observed = WORLD.observed._replace(
+        addresses=("renamed:6379", *WORLD.observed.addresses),
+        views=(first, last._replace(address=PRIMARY.address), last),
+        unlisted_addresses=(PRIMARY.address,),
+    )
+    with pytest.raises(NoChoice, match="Bring back renamed:6379"):
+        choice.next_primary(observed, STATE)
+
+
+def test_first_choice_waits_for_a_server_whose_address_leads_to_a_sibling():
+    world = STARTS["first start"]()
+    first, dead, last = world.observed.views
+    observed = world.observed._replace(views=(first, last._replace(address=dead.address), last))
+    with pytest.raises(NoChoice, match="lead to the same server"):
+        choice.next_primary(observed, world.log.state)
+
+
+def test_choice_with_a_log_that_may_be_a_backup_protects_the_writes_of_a_hidden_server():
+    views = (FIRST, LAST._replace(address=PRIMARY.address), LAST)
+    observed = WORLD.observed._replace(views=views, has_used_primary=False)
+    assert choice.command_for(choice.next_primary(observed, STATE), observed, STATE).may_miss_writes

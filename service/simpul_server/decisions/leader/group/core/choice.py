@@ -80,7 +80,7 @@ def command_for(view: ServerView, observed: Observation, state: State, *, accept
     # The next generation must be above that of the data which is kept, and of all data that an operator gives up.
     kept_or_given_up = _with_own_data(observed.views if accepts_loss else [view], state)
     highest_generation = max((other.progress.generation for other in kept_or_given_up), default=0)
-    is_any_absent = bool(_absent(observed, observed.addresses))
+    is_any_absent = bool(_absent(observed, observed.addresses) or _duplicates(observed))
     # A log from a backup may call a server complete, although an absent one has taken writes since.
     may_miss_writes = not is_complete or (is_any_absent and not observed.has_used_primary)
     return ChoosePrimary(
@@ -144,6 +144,7 @@ def best_of(eligible: Iterable[ServerView]) -> ServerView | None:
 def _best_copy(observed: Observation, state: State) -> ServerView:
     """All that were eligible have restarted or are silent. A silent one may have writes that no other server has.
     So may a replica that was joining the set, because writes waited for it."""
+    observed = _without_former_names(observed)
     own = _with_own_data(observed.views, state)
     if all(is_owned_by_another(view, state) for view in own):
         require_no_other_owner(observed.views, state)  # as after a restore of that cluster's backup
@@ -177,6 +178,21 @@ def _best_copy(observed: Observation, state: State) -> ServerView:
     if is_self_appointed(best, state) and not is_newer_than_log(best, state):
         raise NoChoice(f"{best.address} has the best copy, but started as a primary. Restart it with {START_OPTION}")
     return best
+
+
+def _without_former_names(observed: Observation) -> Observation:
+    """Leaves out each unlisted address that leads to a server of REDIS_URL. It may be a sibling of the server that had
+    the address, so it does not show that the old primary is back."""
+    listed_run_ids = {view.run_id for view in observed.views if view.address not in observed.unlisted_addresses}
+    former_names = {
+        view.address
+        for view in observed.views
+        if view.address in observed.unlisted_addresses and view.run_id in listed_run_ids
+    }
+    return observed._replace(
+        addresses=tuple(address for address in observed.addresses if address not in former_names),
+        views=tuple(view for view in observed.views if view.address not in former_names),
+    )
 
 
 def _require_distinct_servers(observed: Observation) -> None:
@@ -250,6 +266,7 @@ def _first_primary(observed: Observation, state: State) -> ServerView:
     require_no_other_owner(observed.views, state)
     if absent := _absent(observed, observed.addresses):
         raise NoChoice(f"the first primary is chosen when all servers respond. Start {_listed(absent)}. {_OVERRIDE}")
+    _require_distinct_servers(observed)
     filled = [view for view in observed.views if view.has_keys]
     candidates = sorted(filled or observed.views, key=lambda view: (view.is_backup, _first_rank(view), view.address))
     view = next((view for view in candidates if all(_is_copy_of(other, view, state) for other in filled)), None)
