@@ -4,6 +4,8 @@ import pytest
 
 from simpul_server.decisions.leader.group.core import choice
 from simpul_server.decisions.leader.group.core.choice import NoChoice
+from simpul_server.decisions.leader.group.core.operator_order import command_for_order
+from simpul_server.error_registry import FailoverMayLoseData
 from tests.server.decisions.group.faults import STARTS
 
 WORLD = STARTS["in sync"]()
@@ -60,3 +62,13 @@ def test_choice_with_a_log_that_may_be_a_backup_protects_the_writes_of_a_hidden_
     views = (FIRST, LAST._replace(address=PRIMARY.address), LAST)
     observed = WORLD.observed._replace(views=views, has_used_primary=False)
     assert choice.command_for(choice.next_primary(observed, STATE), observed, STATE).may_miss_writes
+
+
+@pytest.mark.parametrize("named", [PRIMARY.address, LAST.address])
+def test_refused_order_lists_both_addresses_of_a_process_as_overwritten(named):
+    """Either may be that of the missing server, which loses its data when it returns."""
+    first, last = restarted(FIRST), restarted(LAST)
+    observed = WORLD.observed._replace(views=(first, last._replace(address=PRIMARY.address), last))
+    with pytest.raises(FailoverMayLoseData) as refusal:
+        command_for_order(observed, STATE, named, accepts_loss=False)
+    assert {PRIMARY.address, LAST.address} <= set(refusal.value.fields["overwritten"].split(", "))

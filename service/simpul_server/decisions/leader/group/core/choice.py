@@ -212,6 +212,12 @@ def _duplicates(observed: Observation) -> list[ServerView]:
     return [view for position, view in enumerate(listed) if view.run_id in run_ids[:position]]
 
 
+def ambiguous_addresses(observed: Observation) -> set[str]:
+    """The addresses of REDIS_URL that lead to the same process as another. Each may be that of a missing server."""
+    run_ids = {view.run_id for view in _duplicates(observed)}
+    return {view.address for view in observed.views if view.run_id in run_ids} - set(observed.unlisted_addresses)
+
+
 def _formerly_eligible(observed: Observation, state: State) -> set[str]:
     """Their addresses; empty if those are not known for certain.
 

@@ -61,8 +61,9 @@ def _loses_nothing(view: ServerView, observed: Observation, state: State) -> boo
 
 
 def _overwritten(primary: ServerView, observed: Observation, state: State, command: ChoosePrimary) -> list[str]:
-    """The servers that will lose their data. A silent one may, when it returns. A primary that the log has not
-    chosen does once it is unassigned, by the failover itself or by the restart that the status advises."""
+    """The servers that will lose their data. A silent one may, when it returns, and so may one whose address leads to a
+    sibling meanwhile. A primary that the log has not chosen does once it is unassigned, by the failover itself or by
+    the restart that the status advises."""
     after = copy(state)
     choose_primary(after, command, Place(state.in_sync_index + 1, 0))
     spared = {
@@ -70,6 +71,7 @@ def _overwritten(primary: ServerView, observed: Observation, state: State, comma
         for view in observed.views
         if view.run_id == primary.run_id or not view.has_keys or why_kept(view, primary, after)
     }
+    spared -= choice.ambiguous_addresses(observed)
     return [address for address in observed.addresses if address not in spared]
 
 
