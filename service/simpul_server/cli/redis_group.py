@@ -121,11 +121,14 @@ def _require_consent(address: str, *, is_accepted: bool) -> None:
 def _require_primary(node: Node, address: str) -> None:
     cluster = node.get("/cluster?consistency=strong")
     servers = _servers_in(cluster, node)
-    primary = next((server["address"] for server in servers if server["state"] == "primary"), None)
-    if primary is None:
+    # Two addresses can lead to one process, as with an outdated DNS entry.
+    primaries = [server["address"] for server in servers if server["state"] == "primary"]
+    if not primaries:
         raise _Pending(_describe_unsettled(servers))
-    if primary != address:
-        raise Failure(f"{address} was chosen, but a later failover made {primary} the primary. See `simpul status`")
+    if address not in primaries:
+        raise Failure(
+            f"{address} was chosen, but a later failover made {primaries[0]} the primary. See `simpul status`"
+        )
 
 
 @redis.command("wait")

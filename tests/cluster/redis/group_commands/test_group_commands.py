@@ -130,6 +130,12 @@ def test_failover_retries_keep_their_request_id():
     assert result.stdout == "b:1 is the primary\n"
 
 
+def test_failover_succeeds_if_another_address_leads_to_the_chosen_server():
+    with _scripted(_status("unassigned", "unassigned"), _CHOSEN, _status("primary", "primary")) as node:
+        result = simpul(node.url, "redis", "failover", "b:1")
+    assert (result.exit_code, result.stdout) == (0, "b:1 is the primary\n")
+
+
 @pytest.mark.parametrize(
     ("responses", "expected"),
     [
