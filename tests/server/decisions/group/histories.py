@@ -71,8 +71,9 @@ def walk(start: World, fault_count: int, rng: Random) -> None:
         possible_repairs = list(repairs(visit.world))
         roll = rng.random()
         following = visit.after(("", visit.world.step)) if roll > _EVENT_SHARE else None
-        if following is None and faults_left and (not possible_repairs or rng.random() < _FAULT_SHARE):
-            following, faults_left = visit.after(rng.choice(list(faults(visit.world)))), faults_left - 1
+        possible_faults = list(faults(visit.world)) if following is None and faults_left else []
+        if possible_faults and (not possible_repairs or rng.random() < _FAULT_SHARE):
+            following, faults_left = visit.after(rng.choice(possible_faults)), faults_left - 1
         elif following is None and possible_repairs:
             following = visit.after(rng.choice(possible_repairs))
         elif following is None and roll > _EVENT_SHARE:
