@@ -5,7 +5,7 @@ from random import Random
 import pytest
 
 from tests.server.decisions.group.broken_rules import BROKEN_RULES
-from tests.server.decisions.group.faults import STARTS
+from tests.server.decisions.group.faults import STARTS, faults
 from tests.server.decisions.group.histories import explore, walk
 from tests.server.decisions.group.model import Violation
 
@@ -40,3 +40,19 @@ def test_enumeration_finds_a_loss_if_a_rule_of_groups_is_broken(name, monkeypatc
     rule.apply(monkeypatch)
     with pytest.raises(Violation, match=r"acknowledged|overwritten"):
         explore(start, rule.faults, rule.kinds)
+
+
+def test_volume_that_returns_after_a_choice_with_an_old_log_is_not_overwritten():
+    """All servers respond, but the only one with the latest writes has an old volume during the choice."""
+    world = STARTS["one replica lags"]()
+    latest = world.at("b").data
+    for fault in (
+        "the nodes start from an old log",
+        "a restarts at once, disk snapshot",
+        "b restarts at once, disk old",
+    ):
+        world = dict(faults(world))[fault]()
+    world = world.settled()
+    assert world.at("c").is_primary
+    world = dict(faults(world))["b restarts at once, disk detached"]().settled()
+    assert world.at("b").data == latest
