@@ -392,8 +392,10 @@ class World(NamedTuple):
     def overwritten(self, server: Server) -> "World":
         """The world in which replication has replaced the data of this server. The last copy of a write must stay."""
         world = self.with_server(server)
-        erased = writes_in(self.at(server.address).data).difference(*map(writes_in, world.copies()))
-        if OTHER_PROGRAM in erased:
+        old_data = self.at(server.address).data
+        erased = writes_in(old_data).difference(*map(writes_in, world.copies()))
+        # Data with a generation is the group's own: an operator has made that server the primary.
+        if OTHER_PROGRAM in erased and not generation_in(old_data):
             raise Violation(f"the data of another program on {server.address} was overwritten")
         if erased & (self.acknowledged | self.given_up) and not self.is_loss_accepted():
             raise Violation(f"the last copy of an acknowledged write was overwritten on {server.address}")
