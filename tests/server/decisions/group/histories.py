@@ -4,6 +4,8 @@
     python -m tests.server.decisions.group.histories --faults 6 --random 20000
 
 Run both before you commit a change to `decisions/leader/group/core`. The exit status is 1 if an invariant fails.
+The first must pass. The second prints a few histories in which several disks, or a disk and the log, go back in time.
+Compare their number before and after your change. "Rare cases" in docs/operate/replicas.md lists what they can lose.
 """
 
 import argparse
@@ -110,8 +112,14 @@ def _described(message) -> str:
 def _run(start: World, arguments: argparse.Namespace) -> str:
     if not arguments.random:
         return f"{explore(start, arguments.faults)} worlds"
+    violations = []
     for seed in range(arguments.random):
-        walk(start, arguments.faults, Random(seed))
+        try:
+            walk(start, arguments.faults, Random(seed))
+        except Violation as violation:
+            violations.append(f"seed {seed}: {violation}")
+    if violations:
+        raise Violation("\n\n".join([f"{len(violations)} of {arguments.random} random histories fail", *violations]))
     return f"{arguments.random} random histories"
 
 
