@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import json
-import os
 import socket
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
@@ -309,7 +308,8 @@ async def test_unauthenticated_connections_are_closed_and_do_not_lock_nodes_out(
         staying = await crowd()
         assert await node.connection(other).post(PATH, b"x", DEADLINE_S) == Answer("", b"x")
         loud = await asyncio.open_connection("127.0.0.1", node.port)
-        loud[1].write(os.urandom(NONCE_BYTES) + (HELLO_BYTES_MAX + 1).to_bytes(4, "big") + bytes(100))
+        # Random bytes could look like the start of a TLS record, and OpenSSL would then wait for its rest.
+        loud[1].write(b"x" * NONCE_BYTES + (HELLO_BYTES_MAX + 1).to_bytes(4, "big") + bytes(100))
         await expect_closed(loud, *staying[:strangers_max])
     await expect_closed(*staying[strangers_max:])
 
