@@ -80,8 +80,8 @@ def command_for(view: ServerView, observed: Observation, state: State, *, accept
     # The next generation must be above that of the data which is kept, and of all data that an operator gives up.
     kept_or_given_up = _with_own_data(observed.views if accepts_loss else [view], state)
     highest_generation = max((other.progress.generation for other in kept_or_given_up), default=0)
-    # A log from a backup may call a server complete, although a missing copy has taken writes since.
-    may_miss_writes = not is_complete or (not observed.has_used_primary and _missing_copies(observed, state) > 0)
+    # A log from a backup may call a server complete, although a copy that is missing now has later writes.
+    may_miss_writes = not is_complete or (not observed.has_used_primary and _count_missing_copies(observed, state) > 0)
     return ChoosePrimary(
         state.generation,
         state.in_sync_index,
@@ -109,13 +109,13 @@ def _confirmed_by_data(eligible: list[ServerView], observed: Observation, state:
     best copy. Each acknowledged write is on the primary and on the minimum of replicas. So if at most that minimum of
     servers is absent or outdated, one of the rest has the last write.
     """
-    if _missing_copies(observed, state) > minimum_of(state):
+    if _count_missing_copies(observed, state) > minimum_of(state):
         return []
     current = _with_current_data(observed, state)
     return [view for view in eligible if all(view.progress >= other.progress for other in current)]
 
 
-def _missing_copies(observed: Observation, state: State) -> int:
+def _count_missing_copies(observed: Observation, state: State) -> int:
     """How many servers are absent, have an empty or old volume, or have an address that leads to a sibling."""
     return len(observed.addresses) - len(_with_current_data(observed, state)) + len(_duplicates(observed))
 
