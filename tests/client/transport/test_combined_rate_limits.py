@@ -20,7 +20,7 @@ from tests.harness.network.scripted_server import (
     no_timeouts,  # noqa: F401 - a fixture
     response,
 )
-from tests.harness.support import DEADLINE_S, eventually
+from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 Name = Callable[[], str]
 pytestmark = pytest.mark.usefixtures("no_timeouts")
@@ -169,10 +169,15 @@ def test_unawaited_rate_limits_are_counted_when_main_returns(server, monkeypatch
         for _ in range(iterations):
             await asyncio.sleep(0)
 
+    def received_keys() -> list[str]:
+        by_id = {request.fields["request_id"]: keys_of(request.fields) for request in server.requests}
+        return sorted("".join(by_id.values()))
+
     asyncio.run(main())
+    # The client does not wait for the response to a lone call that it has sent, so the server may still be reading it.
+    wait_until(lambda: set(received_keys()) == set(puts + limited), "the server to read every call")
     assert not any("cancelled" in request.fields for request in server.requests)
-    by_id = {request.fields["request_id"]: keys_of(request.fields) for request in server.requests}
-    assert sorted("".join(by_id.values())) == sorted(puts + limited)
+    assert received_keys() == sorted(puts + limited)
 
 
 def test_shutdown_with_a_silent_node_logs_no_warning_about_rate_limits(server, monkeypatch, caplog) -> None:
