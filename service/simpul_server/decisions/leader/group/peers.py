@@ -75,8 +75,8 @@ class Peers:
     async def survey(self) -> dict[NodeId, list[str]]:
         """The run ids of the servers that each voter reaches. A voter that does not respond is left out.
 
-        The leader asks the servers in the same way as the others. Its own views lack a server that is loading or
-        refuses a command, so by those every leader would find that another node reaches more.
+        The leader asks the servers in the same way as the others. Its own views lack a server that refuses a command,
+        so by those every leader would find that another node reaches more.
         """
         member = self._member
         reached: dict[NodeId, list[str]] = {}
@@ -99,8 +99,10 @@ class Peers:
         return msgspec.msgpack.encode(await self._reached_run_ids())
 
     async def _reached_run_ids(self) -> list[str]:
+        """A server that is loading is left out, because no leader could use it. It also responds so slowly that
+        chance decides which nodes reach it in time, so the leadership would keep moving."""
         results = (await self._group.survey(SURVEY_S)).values()
-        return [view.run_id for view in results if isinstance(view, ServerView)]
+        return [view.run_id for view in results if isinstance(view, ServerView) and not view.is_loading]
 
     async def hand_over(self, node: NodeId, because: str) -> None:
         log.warning("Redis group: %s should lead, because %s", self._member.name_of(node), because)
