@@ -106,7 +106,10 @@ def why_kept(view: ServerView, primary: ServerView, state: State) -> str:
             f"`simpul redis failover {view.address} --accept-loss`. To give it up: {_KEEP_OR_EMPTY}"
         )
     if view.cluster_id == state.cluster_id and _has_missed_writes(view, state):
-        return f"it has writes ({view.progress}) that the other servers lost in a restart. To use it: {_KEEP_OR_EMPTY}"
+        return (
+            f"it has writes ({view.progress}) that the primary lacks, and that may have been acknowledged. "
+            f"To use it: {_KEEP_OR_EMPTY}"
+        )
     if has_own_data(view, state) or view.replication_id in primary.replication_ids:
         return ""
     return "it has data that is not this cluster's. Correct REDIS_URL, or restart it with an empty folder"
