@@ -162,7 +162,7 @@ class ChoosePrimary(msgspec.Struct, array_like=True, frozen=True, tag="choose_pr
     highest_generation: int
     """The highest one in the data that this choice keeps or gives up."""
     may_miss_writes: bool
-    """Whether a server that does not respond may turn out to have acknowledged writes that the chosen one lacks."""
+    """Whether a server or a volume that returns later may have acknowledged writes that the chosen server lacks."""
 
 
 class ReleaseGroup(msgspec.Struct, array_like=True, frozen=True, tag="release_group"):

@@ -99,8 +99,11 @@ class Peers:
         return msgspec.msgpack.encode(await self._reached_run_ids())
 
     async def _reached_run_ids(self) -> list[str]:
-        """A server that is loading is left out, because no leader could use it. It also responds so slowly that
-        chance decides which nodes reach it in time, so the leadership would keep moving."""
+        """The run ids of the servers that respond to this node, and are not loading.
+
+        No leader could use a server that is loading. It also responds so slowly that chance decides which nodes reach
+        it in time, so the leadership would keep moving.
+        """
         results = (await self._group.survey(SURVEY_S)).values()
         return [view.run_id for view in results if isinstance(view, ServerView) and not view.is_loading]
 

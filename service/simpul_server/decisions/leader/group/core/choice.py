@@ -116,7 +116,10 @@ def _confirmed_by_data(eligible: list[ServerView], observed: Observation, state:
 
 
 def _count_missing_copies(observed: Observation, state: State) -> int:
-    """How many servers are absent, have an empty or old volume, or have an address that leads to a sibling."""
+    """How many servers are absent, lack the log's generation, or have an address that leads to a sibling.
+
+    A volume from earlier in the same generation looks like a replica that lags, and so is not counted.
+    """
     return len(observed.addresses) - len(_with_current_data(observed, state)) + len(_duplicates(observed))
 
 
