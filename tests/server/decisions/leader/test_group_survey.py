@@ -7,14 +7,8 @@ import pytest
 
 from simpul_server.decisions.leader.group.peers import Peers
 from simpul_server.store.topology.group_view import ServerView
-from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 
 pytestmark = pytest.mark.anyio
-
-
-@pytest.fixture
-def anyio_backend() -> Backend:
-    return VIRTUAL_TIME
 
 
 async def test_loading_server_counts_as_reached_neither_by_the_leader_nor_by_other_nodes() -> None:

@@ -75,8 +75,8 @@ class Peers:
     async def survey(self) -> dict[NodeId, list[str]]:
         """The run ids of the servers that each voter reaches. A voter that does not respond is left out.
 
-        The leader asks the servers in the same way as the others. Its own views lack a server that refuses a command,
-        so by those every leader would find that another node reaches more.
+        The leader asks the servers in the same way as the other nodes do. Its own views omit a server that refuses a
+        command. If it counted those views instead, every leader would find that another node reaches more.
         """
         member = self._member
         reached: dict[NodeId, list[str]] = {}

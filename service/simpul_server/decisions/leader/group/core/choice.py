@@ -116,7 +116,7 @@ def _confirmed_by_data(eligible: list[ServerView], observed: Observation, state:
 
 
 def _count_missing_copies(observed: Observation, state: State) -> int:
-    """How many servers are absent, lack the log's generation, or have an address that leads to a sibling.
+    """How many servers are absent, have no data of the log's generation, or have an address that leads to a sibling.
 
     A volume from earlier in the same generation looks like a replica that lags, and so is not counted.
     """
