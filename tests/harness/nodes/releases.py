@@ -28,6 +28,7 @@ COMMITS = {
     "0.15.0": "cef51c49",
     "0.16.0": "41e789cc",
     "0.17.0": "f0110ef9",
+    "0.18.0": "b74e4795",
 }
 """The commit of each release, oldest first. No other test file names one."""
 LAYOUT_2_BUILD = "15a6938d"
