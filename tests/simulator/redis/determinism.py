@@ -5,7 +5,6 @@ Redis command.
 """
 
 import ctypes
-import hashlib
 import mmap
 import os
 import shutil
@@ -14,6 +13,8 @@ import sys
 import tempfile
 from functools import cache
 from pathlib import Path
+
+from tests.harness.preload import compiled_library
 
 _SOURCE = Path(__file__).with_name("determinism.c")
 _INSTALL = "(Debian: apt-get install gcc libc6-dev)"
@@ -32,7 +33,7 @@ def skip_reason() -> str:
     if os.statvfs(tempfile.gettempdir()).f_flag & os.ST_NOEXEC:
         return f"{tempfile.gettempdir()} is mounted with noexec: set TMPDIR to another folder"
     try:
-        _library()
+        compiled_library(_SOURCE)
     except subprocess.CalledProcessError as error:
         return f"cc cannot compile {_SOURCE.name} {_INSTALL}: {error.stderr.strip()}"
     return ""
@@ -47,24 +48,10 @@ class Clocks:
         with path.open("r+b") as file:
             self._numbers = memoryview(mmap.mmap(file.fileno(), _BYTES)).cast("q")
         self._numbers[1] = _START_US
-        self.environment = {"LD_PRELOAD": str(_library()), "SIMULATED_CLOCKS": str(path)}
+        self.environment = {"LD_PRELOAD": str(compiled_library(_SOURCE)), "SIMULATED_CLOCKS": str(path)}
 
     def set_wall_us(self, now_us: int) -> None:
         self._numbers[0] = now_us
 
     def advance_monotonic_us(self, by_us: int) -> None:
         self._numbers[1] += by_us
-
-
-def _library() -> Path:
-    """Return the path of the preload library. It is compiled once for each version of its source."""
-    source = _SOURCE.read_bytes()
-    name = f"simpul-determinism-{os.getuid()}-{hashlib.sha256(source).hexdigest()[:16]}.so"
-    built = Path(tempfile.gettempdir()) / name
-    if not built.exists():
-        # Several processes may build at once, so the file is renamed only when it is complete.
-        new = built.with_suffix(f".{os.getpid()}")
-        command = ["cc", "-O2", "-shared", "-fPIC", "-o", str(new), str(_SOURCE), "-ldl"]
-        subprocess.run(command, check=True, capture_output=True, text=True)
-        new.replace(built)
-    return built
