@@ -9,9 +9,11 @@ from simpul_server.decisions.generations.assembly import create_generation_contr
 from simpul_server.decisions.generations.clock_control import ClockControl
 from simpul_server.decisions.generations.execute import Proposer
 from simpul_server.decisions.leader import leader_requests
+from simpul_server.decisions.leader.external_policy import ExternalInSyncRules
 from simpul_server.decisions.leader.group.control import GroupControl
+from simpul_server.decisions.leader.group.in_sync_rules import GroupInSyncRules
 from simpul_server.decisions.leader.group.peers import SURVEY_PATH
-from simpul_server.decisions.leader.in_sync import InSyncControl, Policy
+from simpul_server.decisions.leader.in_sync import DurabilitySettings, InSyncControl
 from simpul_server.decisions.leader.leader_requests import LeaderClient, LeaderRequests
 from simpul_server.decisions.leader.lost_disks import LostDisks
 from simpul_server.decisions.leader.membership import Membership
@@ -106,7 +108,10 @@ class Authority:
             machine,
             decisions,
             primaries,
-            Policy(config.durability != "primary", config.in_sync_minimum, client_name),
+            DurabilitySettings(config.durability != "primary", config.in_sync_minimum, client_name),
+            rules=GroupInSyncRules(primaries.group.url)
+            if primaries.group
+            else ExternalInSyncRules(has_one_address=primaries.has_one_address),
             electors=Electors(
                 redis_url.parse(config.redis_url), primaries.finder, self._keys.trial_channel, client_name=client_name
             ),

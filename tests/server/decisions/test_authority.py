@@ -39,7 +39,13 @@ class Nodes:
         member = self.wire.member(name, *founders, **env)
         authority = self.all[name] = Authority(member.config, member, Fence(member.machine), KEYS, small_set(1))
         primaries: Any = SimpleNamespace(
-            links=(), finder=None, moving_address=None, group=None, is_cluster=False, partitions_of=lambda _: ()
+            links=(),
+            finder=None,
+            moving_address=None,
+            group=None,
+            has_one_address=True,
+            is_cluster=False,
+            partitions_of=lambda _: (),
         )
         scripts: Any = SimpleNamespace(latency={}, activate=lambda *_: None)
         authority.connect(primaries, scripts)

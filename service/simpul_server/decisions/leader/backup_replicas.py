@@ -18,7 +18,7 @@ def without_spare_backups(
     backups = [replica for replica in replicas if probes.get(replica.address, Probe()).is_backup]
     others = [replica for replica in replicas if replica not in backups]
     backups.sort(key=lambda backup: (backup.address not in members, backup.address))
-    needed = max(0, minimum - sum(not replica.is_excused for replica in others))
+    needed = max(0, minimum - sum(not replica.standing.is_excused for replica in others))
     return others + backups[:needed]
 
 

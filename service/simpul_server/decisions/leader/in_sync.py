@@ -9,6 +9,8 @@ then, it has every acknowledged write. Then it is *complete*, and a failover to 
 A member that lags or disconnects leaves, so that writes can go on. But it may be silent because Sentinel is promoting
 it, and the writes that the old primary then acknowledged without it would be lost. So `RemovalCheck` is asked first.
 
+The rules that depend on who promotes replicas are in `InSyncRules`.
+
 A `Link` is this node's connection to a primary, and an `Incarnation` is the identity of that primary. It has two ids
 of Redis: the *run id* changes with each start of the process, and the *replication id* names its stream of writes.
 """
@@ -22,8 +24,8 @@ from typing import NamedTuple
 import msgspec
 
 from simpul_server.decisions.decide import Decisions
-from simpul_server.decisions.leader.backup_replicas import backup_run_ids, without_spare_backups
-from simpul_server.decisions.leader.group.core.first_sets import first_sets
+from simpul_server.decisions.leader.backup_replicas import without_spare_backups
+from simpul_server.decisions.leader.failover_policy import InSyncRules
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.leader.replica_removal import RemovalCheck
 from simpul_server.decisions.leader.replica_watch import ReplicaWatch
@@ -40,13 +42,12 @@ from simpul_server.store.durability.removal_rule import Obstacle
 from simpul_server.store.durability.replica_probe import Probe, Problem, ReplicaProber
 from simpul_server.store.durability.replication import Replication, replication_of
 from simpul_server.store.topology.electors import Electors
-from simpul_server.store.topology.group import default_minimum
 from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 
 
-class Policy(NamedTuple):
+class DurabilitySettings(NamedTuple):
     """This node's durability settings."""
 
     waits: bool
@@ -72,8 +73,9 @@ class InSyncControl:
         machine: DecisionMachine,
         decisions: Decisions,
         primaries: Primaries,
-        policy: Policy,
+        settings: DurabilitySettings,
         *,
+        rules: InSyncRules,
         electors: Electors,
         node_statuses: NodeStatuses,
         members: Callable[[], Collection[NodeId]],
@@ -81,7 +83,8 @@ class InSyncControl:
         self._machine = machine
         self._decisions = decisions
         self._primaries = primaries
-        self._policy = policy
+        self._settings = settings
+        self._rules = rules
         self._electors = electors
         self._node_statuses = node_statuses
         self._raft_members = members
@@ -130,7 +133,7 @@ class InSyncControl:
         """None if responses do not wait for replicas, by this node's setting or because Redis lacks what that needs."""
         offers, watched = link.offers, self._watched[primary]  # `offers` are the server's features and settings
         # A provider may block WAIT, or hide an id, without which a promoted replica could not be recognized.
-        if not (self._policy.waits and primary.has_both_ids and offers and offers.allows("WAIT")):
+        if not (self._settings.waits and primary.has_both_ids and offers and offers.allows("WAIT")):
             return None
         info, configured = await link.execute_all([("INFO", "replication"), ("CONFIG", "GET", "min-replicas-to-write")])
         replication = replication_of(info)
@@ -152,9 +155,9 @@ class InSyncControl:
             staying = {replica.address for replica in replicas}
             replicas += [replica for replica in members if replica.address not in staying]
         replicas.sort(key=lambda replica: replica.address)
-        backups = self._backups_behind_one_address(before, probes.values(), replicas)
+        backups = self._rules.remembered_backups(before, probes.values(), replicas)
         in_sync = InSync(primary.run_id, replication_id, tuple(replicas), minimum, blocked_reason, backups)
-        return _with_complete(in_sync, self._caught_up(watched, replication, members))
+        return in_sync.with_complete(self._caught_up(watched, replication, members))
 
     async def _next_members(
         self,
@@ -179,9 +182,7 @@ class InSyncControl:
         ]
         leaving = [member for member in members if member.address not in keeping_up]
         disconnected = [member for member in leaving if member.address not in replication.copied]
-        # In a replication group only the log promotes a replica, so nobody needs to be asked before one leaves.
-        is_group = self._primaries.group is not None
-        silent_since = {} if is_group else watched.silent_since(now, replication, members)
+        silent_since = self._rules.possible_successors(watched, now, replication, members)
         watched.removal.note_successors(self._node_statuses.successors_of(replication_id, self._machine.state))
         probes, obstacles = await asyncio.gather(
             watched.prober.probe(keeping_up, replication, replication_id),
@@ -189,7 +190,7 @@ class InSyncControl:
         )
         replicas = _kept_members(obstacles, may_excuse=len(probes) >= minimum)
         for address, probe in probes.items():
-            replicas.append(_probed(address, probe, by_address.get(address), is_group=is_group))
+            replicas.append(_probed(address, self._rules.verified_run_id(probe), probe, by_address.get(address)))
         return _Members(without_spare_backups(replicas, probes, by_address, minimum), _describe(obstacles), probes)
 
     def _caught_up(self, watched: ReplicaWatch, replication: Replication, members: Iterable[Replica]) -> list[Replica]:
@@ -214,29 +215,19 @@ class InSyncControl:
     ) -> tuple[InSync, ...]:
         """The first sets of a generation. `run_ids`: those of all its primaries.
 
-        Their members are complete at once, because no node works in that generation without knowing the sets.
         Raises Refused or the store's errors."""
         sets = await self._next_sets(connected, run_ids, queried=connected)
-        if self._primaries.group is not None:
-            if (in_group := first_sets(sets, self._machine.state)) is None:
-                raise Refused(StoreTooFewReplicas())
-            return in_group
         reached = {incarnation.run_id for incarnation in connected.values()}
-        return tuple(_with_complete(new, new.replicas) if new.primary in reached else new for new in sets)
-
-    def _backups_behind_one_address(
-        self, before: InSync | None, probes: Iterable[Probe], replicas: Iterable[Replica]
-    ) -> tuple[str, ...]:
-        """If REDIS_URL is one address that moves between servers, the log remembers the backups' run ids. A backup
-        that was detached would otherwise look like a promoted replica."""
-        return backup_run_ids(before, probes, replicas) if self._primaries.has_one_address else ()
+        first_sets = self._rules.first_sets(sets, reached, self._machine.state)
+        if first_sets is None:
+            raise Refused(StoreTooFewReplicas())
+        return first_sets
 
     def _minimum(self, min_replicas_to_write: int) -> int:
         """The fewest members with which writes are accepted, given that setting of Redis."""
-        if self._policy.minimum is not None:
-            return self._policy.minimum
-        group = self._primaries.group
-        return max(min_replicas_to_write, default_minimum(group.url) if group else 0)
+        if self._settings.minimum is not None:
+            return self._settings.minimum
+        return max(min_replicas_to_write, self._rules.default_minimum)
 
     @property
     def is_supported_by_all(self) -> bool:
@@ -249,20 +240,17 @@ class InSyncControl:
         )
 
     def _watch(self, link: Link, primary: Incarnation) -> ReplicaWatch:
-        prober = ReplicaProber(self._primaries.server, link.execute, client_name=self._policy.client_name)
+        prober = ReplicaProber(self._primaries.server, link.execute, client_name=self._settings.client_name)
         queries = partial(self._electors.queries, link, primary.run_id)
         return ReplicaWatch(
             prober, RemovalCheck(prober, queries, self._electors.sentinel_contacts, link.replica_contacts)
         )
 
 
-def _probed(address: str, probe: Probe, member: Replica | None, *, is_group: bool) -> Replica:
+def _probed(address: str, run_id: str, probe: Probe, member: Replica | None) -> Replica:
     """A replica that keeps up. It stays the `member` that it was, unless the probe has found another process."""
-    # A replica whose clock is ahead would end leases early, so its probe has no run id, and it is never complete. A
-    # group must be able to promote it all the same, and restores the holds afterwards.
-    run_id = probe.run_id or (probe.run_id_if_clock_ahead if is_group else "")
     is_clock_ahead = bool(run_id) and probe.problem is Problem.CLOCK_AHEAD
-    if member is None or member.is_excused:
+    if member is None or member.standing.is_excused:
         return Replica(address, run_id, is_clock_ahead=is_clock_ahead)
     if probe.problem is Problem.UNREACHABLE:
         return member
@@ -282,9 +270,10 @@ def _kept_members(obstacles: Mapping[Replica, Obstacle], *, may_excuse: bool) ->
 def _excused(member: Replica) -> Replica:
     """Renewals no longer wait for it, so it is no longer complete. After a failover to it, its expired copy of a lease
     would otherwise admit a second holder."""
-    if member.is_excused:
+    if member.standing.is_excused:
         return member
-    return Replica(member.address, "", is_excused=True, excused_run_id=member.run_id if member.is_complete else "")
+    excused_run_id = member.run_id if member.standing.is_complete else ""
+    return Replica(member.address, "", is_excused=True, excused_run_id=excused_run_id)
 
 
 def _describe(obstacles: Mapping[Replica, Obstacle]) -> str:
@@ -292,14 +281,6 @@ def _describe(obstacles: Mapping[Replica, Obstacle]) -> str:
         f"The replica {member.address} confirms no writes, but stays in the in-sync set: {obstacle.reason}."
         for member, obstacle in obstacles.items()
     )
-
-
-def _with_complete(in_sync: InSync, complete: Collection[Replica]) -> InSync:
-    replicas = (
-        msgspec.structs.replace(replica, is_complete=bool(replica.run_id)) if replica in complete else replica
-        for replica in in_sync.replicas
-    )
-    return msgspec.structs.replace(in_sync, replicas=tuple(replicas))
 
 
 def _has_replicas(link: Link) -> bool:

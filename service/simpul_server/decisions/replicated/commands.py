@@ -8,11 +8,13 @@ has changed. So if two nodes react to the same event, it is decided only once.
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from typing import Annotated, Any
 from zlib import crc32
 
 import msgspec
 
+from simpul_server.decisions.replicated.standing import Standing
 from simpul_server.error_registry import BY_CODE, NotCommitted
 from simpul_server.errors import SimpulError
 from simpul_server.limits import LOCK_HOLDERS_SHOWN_MAX, NAME_BYTES_MAX
@@ -86,7 +88,10 @@ class RaiseGeneration(msgspec.Struct, array_like=True, frozen=True, tag="raise_g
 
 
 class Replica(msgspec.Struct, array_like=True, frozen=True):
-    """A replica for which responses wait. `run_id` is empty if the leader cannot vouch for the process at `address`."""
+    """A replica for which responses wait. `run_id` is empty if the leader cannot vouch for the process at `address`.
+
+    The fields are its stored form. Decide by its `standing`, which is derived from them.
+    """
 
     address: Url
     run_id: Annotated[str, msgspec.Meta(max_length=64)]
@@ -104,6 +109,16 @@ class Replica(msgspec.Struct, array_like=True, frozen=True):
     def known_run_id(self) -> str:
         return self.run_id or self.excused_run_id
 
+    @property
+    def standing(self) -> Standing:
+        if self.is_excused:
+            return Standing.EXCUSED_WAS_COMPLETE if self.excused_run_id else Standing.EXCUSED
+        if not self.run_id:
+            return Standing.UNVERIFIED
+        if not self.is_complete:
+            return Standing.JOINING
+        return Standing.COMPLETE_CLOCK_AHEAD if self.is_clock_ahead else Standing.COMPLETE
+
 
 class InSync(msgspec.Struct, array_like=True, frozen=True):
     """The in-sync replicas of the primary with the run id `primary`. With fewer than `minimum`, writes are refused."""
@@ -117,6 +132,16 @@ class InSync(msgspec.Struct, array_like=True, frozen=True):
     backup_run_ids: tuple[str, ...] = ()
     """The latest replicas that were left out for `replica-priority 0`, also if they have been detached since. Releases
     before 0.12.0 ignore it."""
+
+    def with_complete(self, caught_up: Collection[Replica]) -> InSync:
+        """This set, in which those of `caught_up` that were joining are complete."""
+        replicas = (
+            msgspec.structs.replace(replica, is_complete=True)
+            if replica in caught_up and replica.standing is Standing.JOINING
+            else replica
+            for replica in self.replicas
+        )
+        return msgspec.structs.replace(self, replicas=tuple(replicas))
 
 
 class KeepInSync(msgspec.Struct, array_like=True, frozen=True, tag="keep_in_sync"):

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Mapping
 
 from simpul_server.decisions.replicated.commands import InSync, Replica
+from simpul_server.decisions.replicated.standing import Standing
 from simpul_server.store.connection import advice
 from simpul_server.store.connection.incarnation import UNKNOWN
 from simpul_server.store.connection.offers import FAILOVER_LOSES, Offers, Promise, Risk
@@ -156,10 +157,10 @@ def _of_replicas(
     if lagging := ", ".join(address for address in outside if address not in backups):
         action = "Find out why it lags. In a new cluster, replicas join once every node is up"
         yield Risk("failover_loses", f"the replica {lagging} is not in sync", FAILOVER_LOSES, action, _KEPT)
-    if joining := ", ".join(replica.address for replica in members if replica.run_id and not replica.is_complete):
+    if joining := ", ".join(replica.address for replica in members if replica.standing is Standing.JOINING):
         effect = f"it may lack writes, and a failover to it {_BLOCKS_LOCKS}"
         yield Risk("replica_joining", f"the replica {joining} is catching up", effect, "", _KEPT)
-    if unverified := sorted(replica.address for replica in members if not replica.run_id and not replica.is_excused):
+    if unverified := sorted(replica.address for replica in members if replica.standing is Standing.UNVERIFIED):
         results = {address: probes.get(address, Probe()) for address in unverified}
         risk = _unverified(results)
         replica_count = len(members) + len(outside)  # even a backup can take a member's place

@@ -15,6 +15,7 @@ from simpul_server.decisions.generations.core.partition import Installation, Par
 from simpul_server.decisions.generations.core.records import Records
 from simpul_server.decisions.replicated.accepted import is_accepted_primary
 from simpul_server.decisions.replicated.commands import Choice, Replica
+from simpul_server.decisions.replicated.standing import Standing
 from simpul_server.decisions.replicated.state import State
 from simpul_server.keys import Partition
 from simpul_server.store.connection.incarnation import Incarnation
@@ -142,11 +143,12 @@ def origin_of(primary: Incarnation, state: State, *, may_be_added: bool, was_res
         return Origin(was_restarted_cleanly=was_restarted_cleanly)
     if state.group is not None:
         return _origin_in_group(primary, state, state.group.choice, was_restarted_cleanly=was_restarted_cleanly)
-    replicas = _former_in_sync_set(primary, state)
+    members = _former_in_sync_set(primary, state)
+    standings = [member.standing for member in members if member.known_run_id == primary.run_id]
     return Origin(
         is_new=True,
-        was_complete=any(replica.is_complete and replica.run_id == primary.run_id for replica in replicas),
-        lacks_only_renewals=any(replica.excused_run_id == primary.run_id for replica in replicas),
+        was_complete=any(standing.is_complete for standing in standings),
+        lacks_only_renewals=Standing.EXCUSED_WAS_COMPLETE in standings,
         was_added=may_be_added and primary.has_both_ids,
         was_restarted_cleanly=was_restarted_cleanly,
     )
