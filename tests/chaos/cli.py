@@ -19,7 +19,7 @@ from tests.chaos.checkers.cache import STALE_BOUND_MS, reads
 from tests.chaos.history import load, save
 from tests.chaos.nemeses import NEMESES
 from tests.chaos.nemeses.registry import GROUP_FAMILY
-from tests.chaos.trial import Trial, run_trial
+from tests.chaos.trial import Trial, command_for, run_trial
 from tests.harness.text_histogram import bars
 
 SHOWN = 3
@@ -36,6 +36,7 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.chaos", description=__doc__)
     parser.add_argument("--nemesis", help=f"some of these, comma-separated: {', '.join(NEMESES)}")
     parser.add_argument("--group", action="store_true", help="only the nemeses of a replication group")
+    parser.add_argument("--fsync-ms", type=float, help="with --group: `appendfsync always`, and fsyncs of this length")
     parser.add_argument("--seeds", type=int, default=len(NEMESES), help="how many runs; nemeses take turns")
     parser.add_argument("--first", type=int, default=0, help="the first seed")
     parser.add_argument("--seed", type=int, help="run every chosen nemesis with this seed only")
@@ -48,6 +49,8 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
     unknown = [name for name in options.names if name not in NEMESES]
     if unknown:
         parser.error(f"no such nemesis: {', '.join(unknown)}; there are {', '.join(NEMESES)}")
+    if options.fsync_ms is not None and not options.group:
+        parser.error("--fsync-ms needs --group")
     if options.group:
         options.names = [name for name in options.names if NEMESES[name].family == GROUP_FAMILY]
     return options
@@ -102,13 +105,13 @@ def sweep(
     )
     with Progress(*columns, console=console) as progress, ThreadPoolExecutor(options.jobs) as pool:
         bar = progress.add_task("runs", total=len(planned), bad=0)
-        running = {pool.submit(in_its_own_folder, name, seed, options.history): (name, seed) for name, seed in planned}
+        running = {pool.submit(in_its_own_folder, name, seed, options): (name, seed) for name, seed in planned}
         for future in as_completed(running):
             name, seed = running[future]
             try:
                 trial = future.result()
             except Exception:  # a run that crashes is reported with the others, and does not end the sweep
-                command = f"python -m tests.chaos --nemesis {name} --seed {seed}"
+                command = command_for(name, seed, options.fsync_ms)
                 failures.append(f"BROKE DOWN {command}\n{traceback.format_exc()}")
                 console.print(failures[-1], markup=False, highlight=False)
             else:
@@ -118,15 +121,15 @@ def sweep(
     return trials, failures
 
 
-def in_its_own_folder(name: str, seed: int, history: Path | None) -> Trial:
-    """The logs of a run that fails or breaks down are copied into `history`."""
+def in_its_own_folder(name: str, seed: int, options: argparse.Namespace) -> Trial:
+    """The logs of a run that fails or breaks down are copied into `options.history`."""
     with tempfile.TemporaryDirectory(prefix="simpul-chaos-") as folder:
         trial = None
         try:
-            trial = run_trial(name, seed, Path(folder))
+            trial = run_trial(name, seed, Path(folder), options.fsync_ms)
         finally:
-            if history is not None and (trial is None or trial.violations):
-                _copy_logs(Path(folder), history / f"{name}-{seed}")
+            if options.history is not None and (trial is None or trial.violations):
+                _copy_logs(Path(folder), options.history / f"{name}-{seed}")
         return trial
 
 

@@ -11,6 +11,7 @@ from simpul_server.tls import private_authority
 from tests.chaos.faulty_redis import FillableDisk
 from tests.harness.manual_pages import page
 from tests.harness.redis.replication_group import GroupMember, ReplicationGroup
+from tests.harness.redis.simulated_disk import DiskServer
 from tests.harness.support import DEFAULT_FLAVOUR, free_port, server_binaries
 
 SERVERS = 3
@@ -76,6 +77,10 @@ class FaultyMember(FillableDisk, GroupMember):
         return (self.folder / "server.log").read_text()
 
 
+class FaultyDiskMember(DiskServer, FaultyMember):
+    """The same on a simulated disk."""
+
+
 def _user_rules() -> list[str]:
     """Those of the commands that the manual gives for a group."""
     manual = page("docs/reference/redis-user.md")
@@ -87,8 +92,8 @@ def _user_rules() -> list[str]:
 class FaultyGroup(ReplicationGroup):
     servers: list[FaultyMember]
 
-    def __init__(self, folder: Path, variant: Variant, *options: str) -> None:
-        super().__init__([FaultyMember(folder / f"redis{number}", variant, *options) for number in range(SERVERS)])
+    def __init__(self, folder: Path, variant: Variant, *options: str, member: type[FaultyMember]) -> None:
+        super().__init__([member(folder / f"redis{number}", variant, *options) for number in range(SERVERS)])
         self._folder = folder
         self._variant = variant
 
@@ -106,14 +111,16 @@ class FaultyGroup(ReplicationGroup):
 
 
 @contextmanager
-def faulty_group(folder: Path, variant: Variant, *options: str) -> Iterator[FaultyGroup]:
-    """Three unassigned servers."""
+def faulty_group(folder: Path, variant: Variant, *options: str, fsync_ms: float | None = None) -> Iterator[FaultyGroup]:
+    """Three unassigned servers. With `fsync_ms`, they are on simulated disks whose fsyncs take that long."""
     folder.mkdir(parents=True, exist_ok=True)
     if variant.has_tls:
         private_authority.make_for([variant.host], folder, *private_authority.authority_in(folder), "redis")
-    group = FaultyGroup(folder, variant, *options)
+    group = FaultyGroup(folder, variant, *options, member=FaultyMember if fsync_ms is None else FaultyDiskMember)
     with ExitStack() as stack:
         for server in group.servers:
             stack.callback(server.kill)
+            if isinstance(server, DiskServer):
+                server.disk.set_fsync_ms(fsync_ms)
             server.start()
         yield group

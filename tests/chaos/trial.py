@@ -4,7 +4,7 @@ import asyncio
 import random
 from collections import Counter
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import pairwise
 from pathlib import Path
 
@@ -49,6 +49,7 @@ class Trial:
     codes: Counter[str] = field(default_factory=Counter)
     stale_ms: list[float] = field(default_factory=list)
     """Of each read that may come from a near cache: how long what it returned had been out of date, 0 if it was not."""
+    fsync_ms: float | None = None
 
     @property
     def grants(self) -> int:
@@ -57,14 +58,21 @@ class Trial:
     @property
     def command(self) -> str:
         """What runs it again."""
-        return f"python -m tests.chaos --nemesis {self.nemesis} --seed {self.seed}"
+        return command_for(self.nemesis, self.seed, self.fsync_ms)
 
 
-def run_trial(name: str, seed: int, folder: Path) -> Trial:
-    """Run one nemesis with one seed in an empty folder."""
+def command_for(name: str, seed: int, fsync_ms: float | None) -> str:
+    disks = "" if fsync_ms is None else f" --group --fsync-ms {fsync_ms:g}"
+    return f"python -m tests.chaos --nemesis {name} --seed {seed}{disks}"
+
+
+def run_trial(name: str, seed: int, folder: Path, fsync_ms: float | None = None) -> Trial:
+    """Run one nemesis with one seed in an empty folder. `fsync_ms` gives a group slow disks."""
     nemesis = NEMESES[name]
-    with world(folder, nemesis.setup, seed) as made:
-        return asyncio.run(_record(nemesis, seed, made))
+    setup = nemesis.setup if fsync_ms is None else replace(nemesis.setup, fsync="always", fsync_ms=fsync_ms)
+    with world(folder, setup, seed) as made:
+        trial = asyncio.run(_record(nemesis, seed, made))
+    return replace(trial, fsync_ms=fsync_ms)
 
 
 async def _record(nemesis: Nemesis, seed: int, made: World) -> Trial:
@@ -109,6 +117,7 @@ async def _strike(nemesis: Nemesis, made: World, recorder: Recorder, rng: random
         clock_steps=nemesis.clock_steps,
         generations=nemesis.failovers * RAISES_MAX,
         has_survivor=nemesis.has_survivor,
+        is_harmless=nemesis.is_harmless,
     )
     await _let_work(recorder, TAIL_S, TAIL_EVENTS)
     ended_ms = recorder.now_ms()

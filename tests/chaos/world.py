@@ -24,6 +24,7 @@ from tests.chaos.replication import wait_until_replicated
 from tests.harness.network.proxy import Proxy, ProxyThread, process_of
 from tests.harness.nodes.raft_cluster import complete_replicas, joined, leader_of
 from tests.harness.redis.redis_servers import RedisCluster, redis_cluster, watched
+from tests.harness.redis.simulated_disk import SimulatedDisk
 from tests.harness.support import (
     DEFAULT_FLAVOUR,
     NodeProcess,
@@ -56,6 +57,10 @@ class Setup:
     aof: bool = True
     """Whether Redis keeps an append-only file; else it keeps nothing."""
     fsync: Literal["always", "everysec"] = "always"
+    fsync_ms: float | None = None
+    """Puts the servers of a group and the nodes on simulated disks, whose fsyncs take this long."""
+    has_default_timeouts: bool = False
+    """Otherwise the nodes have the short ones of `SETTINGS`."""
     redis_clock: str = ""
     """See FaultyRedis."""
     node_clocks: bool = False
@@ -82,6 +87,7 @@ class World:
     replica: RedisServer | None = None
     sharded: RedisCluster | None = None
     group: FaultyGroup | None = None
+    node_disks: list[SimulatedDisk] = field(default_factory=list)
     recorder: Recorder = field(default_factory=Recorder)
     """Of what the clients ask, for a fault that waits for one of them."""
 
@@ -171,12 +177,15 @@ def world(folder: Path, setup: Setup, seed: int = 0) -> Iterator[World]:
         for_peers = [free_port() for _ in ports]
         made.to_node = [Proxy(node_ways, port) for port in for_peers]
         made.nodes = [_node(made, number, ports, for_peers[number], url) for number, url in enumerate(urls)]
+        if setup.fsync_ms is not None:
+            made.node_disks = [_put_on_simulated_disk(node, setup.fsync_ms) for node in made.nodes]
         stack.callback(_end, made)
         for node in made.nodes:
             node.spawn()
         wait_until_serving(*made.nodes)
         joined(made.nodes)
-        made.nodes[0].post("/cluster/settings", {"name": "delegation_ms", "value": DELEGATION_MS})
+        if not setup.has_default_timeouts:
+            made.nodes[0].post("/cluster/settings", {"name": "delegation_ms", "value": DELEGATION_MS})
         if made.group:
             made.primary = made.group.wait_until_in_sync(made.nodes[0])[0]
         replicas = {"one": int(setup.replica), "sentinel": 2, "cluster": 3, "group": 2}[setup.servers]
@@ -191,7 +200,8 @@ def _group(stack: ExitStack, made: World, seed: int) -> list[str]:
     setup, variant = made.setup, variant_for(seed)
     if setup.flavours:
         variant = variant._replace(flavour=setup.flavours[0])
-    made.group = stack.enter_context(faulty_group(made.folder / "redis", variant, "--appendfsync", setup.fsync))
+    group = faulty_group(made.folder / "redis", variant, "--appendfsync", setup.fsync, fsync_ms=setup.fsync_ms)
+    made.group = stack.enter_context(group)
     return [made.group.url] * NODES
 
 
@@ -252,9 +262,15 @@ def _node(made: World, number: int, ports: list[int], for_peers: int, redis_url:
         PEERS=",".join(f"http://127.0.0.1:{port}" for port in ports),
         SIMPUL_PEER_LISTEN=f"127.0.0.1:{for_peers}",
         SIMPUL_PEER_ADVERTISE=f"127.0.0.1:{made.to_node[number].port}",
-        **SETTINGS,
+        **({} if made.setup.has_default_timeouts else SETTINGS),
         **clock,
     )
+
+
+def _put_on_simulated_disk(node: NodeProcess, fsync_ms: float) -> SimulatedDisk:
+    disk = SimulatedDisk(Path(node.env["SIMPUL_DATA"]), fsync_ms)
+    node.env |= disk.environment
+    return disk
 
 
 def _end(made: World) -> None:

@@ -10,6 +10,7 @@ No checker flags a history that a correct service can produce. self_tests/test_c
 from collections.abc import Callable
 
 from tests.chaos.checkers import jobs, rates, steps
+from tests.chaos.checkers.availability import no_request_fails_needlessly
 from tests.chaos.checkers.beliefs import beliefs_fit_the_limit, no_entry_is_lost
 from tests.chaos.checkers.cache import no_refused_value_is_read, no_stale_read, no_stale_strong_read
 from tests.chaos.checkers.coalescing import coalesced_job_begins_after_the_request
@@ -100,7 +101,7 @@ JOBS: tuple[Checker, ...] = (
     rates.no_window_has_too_many_deliveries,
     rates.no_delivery_before_its_time,
 )
-CHECKERS = LOCKS + QUEUES + JOBS + CACHES + COUNTERS
+CHECKERS = (*LOCKS, *QUEUES, *JOBS, *CACHES, *COUNTERS, no_request_fails_needlessly)
 
 
 NEEDS_STEADY_CLOCK: dict[str, tuple[Checker, ...]] = {

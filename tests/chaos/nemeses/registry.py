@@ -38,6 +38,8 @@ class Nemesis:
     """How many it may cause. Each may use as many generations as a single fault."""
     has_survivor: bool = False
     """Whether an in-sync server of a group keeps running with its data. Then not even a possible loss is reported."""
+    is_harmless: bool = False
+    """Whether the fault may only delay requests. Then none may fail because the cluster is unavailable."""
 
 
 GROUP_FAMILY = "replication group"
@@ -73,6 +75,7 @@ def nemesis(
     watchdog_ms: int = 1000,
     failovers: int = 1,
     has_survivor: bool = False,
+    is_harmless: bool = False,
     setup: Setup = Setup(),  # noqa: B008 - it cannot be changed
 ) -> Callable[[Fault], Fault]:
     """Registers a fault under its own name."""
@@ -91,6 +94,7 @@ def nemesis(
             watchdog_ms,
             failovers,
             has_survivor,
+            is_harmless,
         )
         return fault
 

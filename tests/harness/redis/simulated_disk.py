@@ -11,6 +11,7 @@ import signal
 import struct
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
+from functools import cached_property
 from pathlib import Path
 from typing import BinaryIO
 
@@ -172,9 +173,9 @@ def _send(number: int, pids: set[int]) -> None:
 class DiskServer(RedisServer):
     """A server on a simulated disk. `kill` is a crash of the process, which loses no written byte."""
 
-    def __init__(self, folder: Path, flavour: str = DEFAULT_FLAVOUR, *options: str) -> None:
-        super().__init__(folder, flavour, *options)
-        self.disk = SimulatedDisk(folder)
+    @cached_property
+    def disk(self) -> SimulatedDisk:
+        return SimulatedDisk(self.folder)
 
     def command(self, *options: str) -> list[str]:
         variables = [f"{name}={value}" for name, value in self.disk.environment.items()]

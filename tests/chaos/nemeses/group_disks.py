@@ -1,0 +1,178 @@
+"""Slow disks, stalled disks and power cuts in a replication group with `appendfsync always`.
+
+A *host* is a server and the node of the same number. Their disks stall together, and lose their power together.
+No nemesis gives an operator's order, and none excuses a lost write.
+"""
+
+import random
+import time
+from collections.abc import Iterator, Sequence
+from contextlib import closing, contextmanager
+from dataclasses import replace
+
+from simpul import Simpul
+
+from tests.chaos.group_servers import FaultyDiskMember
+from tests.chaos.nemeses.group import group_nemesis
+from tests.chaos.nemeses.group_steps import in_sync, no_failover, restart, slow_down_copies, wait_for_writes
+from tests.chaos.nemeses.registry import FAULT_S, GROUP_FAMILY, nemesis
+from tests.chaos.second_faults.workload import is_lost
+from tests.chaos.world import Setup, World
+from tests.harness.redis.simulated_disk import SimulatedDisk, cut_power, kill_at_once
+from tests.harness.support import wait_until
+
+DISKS = Setup(servers="group", fsync="always", fsync_ms=0.2)
+DEFAULT_TIMEOUTS = replace(DISKS, has_default_timeouts=True)
+SLOW_FSYNC_MS = 60
+SLOW_S = 8.0
+STALL_S = 2.0
+STALLS = 3
+BETWEEN_STALLS_S = (1.0, 2.0)
+LEASE_S = 6
+"""A fifth of the default. The client renews it."""
+COPY_S = 2.0
+AFTER_FAILOVER_S = (0.7, 1.4)
+
+harmless_nemesis = nemesis(GROUP_FAMILY, setup=DEFAULT_TIMEOUTS, has_survivor=True, is_harmless=True)
+
+
+# Slow and stalled disks
+
+
+@harmless_nemesis
+def group_slow_disks(world: World, _: random.Random) -> None:
+    with _only_delays(world):
+        for disk in _disks_of(world, world.group.servers):
+            disk.set_fsync_ms(SLOW_FSYNC_MS)
+        time.sleep(SLOW_S)
+
+
+@harmless_nemesis
+def group_disk_of_primary_stalls(world: World, rng: random.Random) -> None:
+    _stall(world, rng, [world.primary])
+
+
+@harmless_nemesis
+def group_disk_of_replica_stalls(world: World, rng: random.Random) -> None:
+    _stall(world, rng, [rng.choice(in_sync(world)[1:])])
+
+
+@harmless_nemesis
+def group_all_disks_stall(world: World, rng: random.Random) -> None:
+    _stall(world, rng, world.group.servers)
+
+
+def _stall(world: World, rng: random.Random, servers: Sequence[FaultyDiskMember]) -> None:
+    disks = _disks_of(world, servers)
+    with _only_delays(world):
+        for _ in range(STALLS):
+            for disk in disks:
+                disk.stall()
+            time.sleep(STALL_S)
+            for disk in disks:
+                disk.resume()
+            time.sleep(rng.uniform(*BETWEEN_STALLS_S))
+
+
+def _disks_of(world: World, servers: Sequence[FaultyDiskMember]) -> list[SimulatedDisk]:
+    """Those of these servers, and of the nodes on their hosts."""
+    of_nodes = [world.node_disks[world.group.servers.index(server)] for server in servers]
+    return [*(server.disk for server in servers), *of_nodes]
+
+
+@contextmanager
+def _only_delays(world: World) -> Iterator[None]:
+    """Fails after a failover, a full copy, a removal from the in-sync set, or the loss of a lock that is renewed."""
+    copies = world.group.full_copies()
+    with closing(Simpul([node.url for node in world.nodes])) as client:
+        hold = client.lock("held throughout", ttl=LEASE_S).acquire()
+        with no_failover(world):
+            yield
+        assert not is_lost(hold), "a lock was lost"
+    assert world.group.full_copies() == copies, "a replica needed a full copy"
+    lines = (line for node in world.nodes for line in node.log.read_text().splitlines())
+    removals = [line for line in lines if "left the in-sync set" in line]
+    assert not removals, f"a needless removal: {removals}"
+
+
+# Power cuts
+
+
+@group_nemesis(DISKS, has_survivor=False)
+def group_power_cut(world: World, rng: random.Random) -> None:
+    _cut_all_power(world)
+    _restore_power(world, rng)
+
+
+@group_nemesis(DISKS, failovers=2, has_survivor=False)
+def group_power_cut_after_failover(world: World, rng: random.Random) -> None:
+    primary, *replicas = in_sync(world)
+    cut_power(primary)
+    wait_until(lambda: any(replica.info().get("role") == "master" for replica in replicas), "a promotion")
+    if rng.random() < 0.5:
+        primary.start(wait=False)
+    time.sleep(rng.uniform(*AFTER_FAILOVER_S))
+    _cut_all_power(world)
+    _restore_power(world, rng)
+
+
+@group_nemesis(DISKS, has_survivor=False)
+def group_power_cut_during_full_copy(world: World, rng: random.Random) -> None:
+    primary, *replicas = in_sync(world)
+    slow_down_copies(world, "rdb-key-save-delay", COPY_S)
+    copies = primary.info("stats")["sync_full"]
+    for replica in rng.sample(replicas, rng.choice((1, 2))):
+        restart(replica, has_disk=False)
+    wait_until(lambda: primary.info("stats")["sync_full"] > copies, "the copy to begin")
+    time.sleep(rng.uniform(0, COPY_S))
+    _cut_all_power(world)
+    _restore_power(world, rng)
+
+
+@group_nemesis(DISKS, failovers=2, has_survivor=False)
+def group_power_cut_during_rewrite(world: World, rng: random.Random) -> None:
+    """Both replicas have a full copy only in their memory when the primary loses its power, and they follow soon."""
+    primary, *replicas = in_sync(world)
+    for replica in replicas:
+        cut_power(replica)
+        replica.disk.hold_rewrites()
+    _overflow_backlog(primary)
+    for replica in replicas:
+        replica.start()
+    wait_until(lambda: all(replica.disk.intercepted_rewrites for replica in replicas), "the rewrites after the copies")
+    time.sleep(5 * FAULT_S)  # long enough to join the in-sync set, if the memory counted
+    cut_power(primary)
+    time.sleep(3 * FAULT_S)
+    _cut_all_power(world)
+    for replica in replicas:
+        replica.disk.release_rewrites()
+    _restore_power(world, rng)
+
+
+def _overflow_backlog(primary: FaultyDiskMember) -> None:
+    """A replica that is away now will need a full copy."""
+    with primary.client() as client:
+        backlog_bytes = int(client.config_get("repl-backlog-size")["repl-backlog-size"])
+        for _ in range(20):
+            client.publish("ballast", b"x" * (backlog_bytes // 10))
+
+
+def _cut_all_power(world: World) -> None:
+    processes = [part.process for part in (*world.group.servers, *world.nodes) if part.process]
+    kill_at_once([process.pid for process in processes])
+    cut_power(*world.group.servers)
+    for node, disk in zip(world.nodes, world.node_disks, strict=True):
+        node.process.wait()
+        disk.drop_unsynced()
+
+
+def _restore_power(world: World, rng: random.Random) -> None:
+    """The hosts return in any order."""
+    hosts = list(zip(world.group.servers, world.nodes, strict=True))
+    for server, node in rng.sample(hosts, len(hosts)):
+        server.start(wait=False)
+        node.spawn()
+        time.sleep(rng.uniform(0, FAULT_S))
+    for node in world.nodes:
+        node.wait_for("/livez")
+    wait_for_writes(world)
