@@ -6,7 +6,9 @@ It has no Raft log. So the primary is the server that acts as one, and there is 
 import asyncio
 from collections.abc import Callable, Iterator, Mapping
 
-from simpul_server.decisions.leader.group.core.choice import NoChoice, Observation, next_primary
+from simpul_server.decisions.leader.group.core.choice import next_primary
+from simpul_server.decisions.leader.group.core.no_choice import NoChoice
+from simpul_server.decisions.leader.group.core.observation import Observation
 from simpul_server.decisions.replicated.state import State
 from simpul_server.error_registry import StoreLoading
 from simpul_server.keys import Keys

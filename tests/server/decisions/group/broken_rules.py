@@ -6,7 +6,7 @@ from typing import NamedTuple
 import msgspec
 import pytest
 
-from simpul_server.decisions.leader.group.core import choice, eligibility, roles, triggers
+from simpul_server.decisions.leader.group.core import best_copy, choice, eligibility, roles, triggers
 from simpul_server.decisions.replicated import rules
 from simpul_server.decisions.replicated.commands import ChoosePrimary, KeepInSync
 from tests.server.decisions.group import model
@@ -39,7 +39,7 @@ def _eligible_without(*checks: str) -> Break:
         }
         return all(result for name, result in results.items() if name not in checks)
 
-    return _replacing("is_eligible", is_eligible, choice, roles)
+    return _replacing("is_eligible", is_eligible, best_copy, choice, roles)
 
 
 def _starting_as_primary(patch: pytest.MonkeyPatch) -> None:
@@ -122,16 +122,16 @@ BROKEN_RULES = {
         "failover c|its command is delayed|c is hidden",
     ),
     "the best copy is taken before all eligible servers respond": BrokenRule(
-        _replacing("_best_copy", _best_that_responds, choice), "minimum 0", 2, "c lags|power"
+        _replacing("best_copy", _best_that_responds, choice), "minimum 0", 2, "c lags|power"
     ),
     "a lost volume is not waited for": BrokenRule(
-        _replacing("_best_copy", _best_of_all, choice), "two servers", 2, "a lags|b restarts at once, disk empty"
+        _replacing("best_copy", _best_of_all, choice), "two servers", 2, "a lags|b restarts at once, disk empty"
     ),
     "the best copy is taken by its offset": BrokenRule(
-        _replacing("_best_copy", _best_by_offset, choice), "two servers", 2, "a lags|b restarts at once, disk current"
+        _replacing("best_copy", _best_by_offset, choice), "two servers", 2, "a lags|b restarts at once, disk current"
     ),
     "a later generation in the data is ignored": BrokenRule(
-        _replacing("is_log_outdated", lambda *_: False, choice, roles, triggers),
+        _replacing("is_log_outdated", lambda *_: False, best_copy, choice, roles, triggers),
         "in sync",
         3,
         "b is hidden|b lags|old log",
@@ -150,7 +150,7 @@ BROKEN_RULES = {
         "a crashes|b restarts at once, disk snapshot",
     ),
     "the first start ignores the data": BrokenRule(
-        _replacing("_first_primary", lambda observed, _: observed.views[0], choice),
+        _replacing("first_primary", lambda observed, _: observed.views[0], choice),
         "entering a group of two",
         1,
         "a restarts at once, disk old",

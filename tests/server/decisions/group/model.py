@@ -11,7 +11,8 @@ from typing import NamedTuple
 import msgspec
 
 from simpul_server.decisions.leader.group.core import choice, first_sets, roles, triggers
-from simpul_server.decisions.leader.group.core.choice import NoChoice, Observation
+from simpul_server.decisions.leader.group.core.no_choice import NoChoice
+from simpul_server.decisions.leader.group.core.observation import Observation
 from simpul_server.decisions.replicated import rules
 from simpul_server.decisions.replicated.commands import (
     AcceptedPrimary,

@@ -3,7 +3,7 @@
 import pytest
 
 from simpul_server.decisions.leader.group.core import choice
-from simpul_server.decisions.leader.group.core.choice import NoChoice
+from simpul_server.decisions.leader.group.core.no_choice import NoChoice
 from simpul_server.decisions.leader.group.core.operator_order import command_for_order
 from simpul_server.error_registry import FailoverMayLoseData
 from tests.server.decisions.group.faults import STARTS

@@ -5,7 +5,7 @@ from math import inf
 import pytest
 
 from simpul_server.decisions.leader.group.core import choice, triggers
-from simpul_server.decisions.leader.group.core.choice import NoChoice
+from simpul_server.decisions.leader.group.core.no_choice import NoChoice
 from simpul_server.decisions.leader.group.core.triggers import Contact, Trigger
 from tests.server.decisions.group.faults import STARTS
 

@@ -8,7 +8,7 @@ from unittest.mock import Mock
 import pytest
 
 from simpul_server.decisions.leader.group.core import roles
-from simpul_server.decisions.leader.group.core.choice import Observation
+from simpul_server.decisions.leader.group.core.observation import Observation
 from simpul_server.decisions.leader.group.core.roles import RoleChange
 from simpul_server.decisions.leader.group.failover import CATCH_UP_S, Failover
 from simpul_server.store.topology.group_view import UNASSIGNED, ServerView

@@ -5,7 +5,7 @@ import hashlib
 import logging
 from math import inf
 
-from simpul_server.decisions.leader.group.core.choice import NoChoice, OwnedByAnother
+from simpul_server.decisions.leader.group.core.no_choice import NoChoice, OwnedByAnother
 from simpul_server.decisions.leader.group.core.operator_order import command_for_order
 from simpul_server.decisions.leader.group.core.roles import chosen_view
 from simpul_server.decisions.leader.group.failover import Failover

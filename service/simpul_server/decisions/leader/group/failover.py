@@ -21,8 +21,8 @@ from collections.abc import Callable
 from math import inf
 
 from simpul_server.decisions.leader.group.core import choice, roles, triggers
-from simpul_server.decisions.leader.group.core.choice import NoChoice, OwnedByAnother
 from simpul_server.decisions.leader.group.core.eligibility import eligible_run_ids, has_own_data
+from simpul_server.decisions.leader.group.core.no_choice import NoChoice, OwnedByAnother, require_no_other_owner
 from simpul_server.decisions.leader.group.core.triggers import Trigger
 from simpul_server.decisions.leader.group.peers import SURVEY_S, Peers
 from simpul_server.decisions.leader.group.watch import Watch
@@ -237,7 +237,7 @@ class Failover:
         primary = roles.chosen_view(self.watch.observed.views, state)
         if primary is None or not primary.is_primary:
             return
-        choice.require_no_other_owner([primary], state)
+        require_no_other_owner([primary], state)
         in_sync = " ".join(sorted(eligible_run_ids(state)))
         if not state.is_promoting and (primary.owner, primary.published_in_sync) != (state.cluster_id, in_sync):
             await self.watch.publish_owner(primary, in_sync)
@@ -291,7 +291,7 @@ class Failover:
             )
         if watched := [view.address for view in views if view.has_sentinel]:
             raise NoChoice(f"a sentinel watches {', '.join(watched)}. Stop and disable every sentinel")
-        choice.require_no_other_owner(views, state)
+        require_no_other_owner(views, state)
         if others := self.watch.other_clusters - state.adopted.keys():
             self.watch.close()  # if both clusters have just started, the other one can then go on
             raise NoChoice(f"the cluster {min(others)} manages these servers. Give each cluster its own")

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from math import inf
 from typing import Any
 
-from simpul_server.decisions.leader.group.core.choice import Observation
+from simpul_server.decisions.leader.group.core.observation import Observation
 from simpul_server.decisions.leader.group.core.roles import RoleChange
 from simpul_server.decisions.leader.group.core.triggers import Contact
 from simpul_server.runtime import background

@@ -3,8 +3,9 @@
 from copy import copy
 
 from simpul_server.decisions.leader.group.core import choice
-from simpul_server.decisions.leader.group.core.choice import NoChoice, Observation, OwnedByAnother
 from simpul_server.decisions.leader.group.core.eligibility import is_owned_by_another
+from simpul_server.decisions.leader.group.core.no_choice import NoChoice, OwnedByAnother, describe_progress
+from simpul_server.decisions.leader.group.core.observation import Observation, ambiguous_addresses
 from simpul_server.decisions.leader.group.core.roles import chosen_run_id, chosen_view, why_kept
 from simpul_server.decisions.replicated.commands import ChoosePrimary, Place
 from simpul_server.decisions.replicated.rules.group import choose_primary
@@ -71,11 +72,11 @@ def _overwritten(primary: ServerView, observed: Observation, state: State, comma
         for view in observed.views
         if view.run_id == primary.run_id or not view.has_keys or why_kept(view, primary, after)
     }
-    spared -= choice.ambiguous_addresses(observed)
+    spared -= ambiguous_addresses(observed)
     return [address for address in observed.addresses if address not in spared]
 
 
 def _describe_servers(observed: Observation) -> str:
     responding = {view.address for view in observed.views}
     silent = [f"{address} does not respond" for address in observed.addresses if address not in responding]
-    return "; ".join([choice.describe_progress(observed.views), *silent])
+    return "; ".join([describe_progress(observed.views), *silent])

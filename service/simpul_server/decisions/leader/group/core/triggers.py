@@ -8,8 +8,9 @@ from collections.abc import Collection, Mapping
 from enum import Enum
 from typing import NamedTuple
 
-from simpul_server.decisions.leader.group.core.choice import Observation, best_eligible, best_of, eligible_servers
+from simpul_server.decisions.leader.group.core.choice import best_eligible, best_of, eligible_servers
 from simpul_server.decisions.leader.group.core.eligibility import is_log_outdated, minimum_of
+from simpul_server.decisions.leader.group.core.observation import Observation
 from simpul_server.decisions.leader.group.core.roles import chosen_view, has_changed_since_choice
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import ServerView

@@ -1,0 +1,66 @@
+"""Chooses the primary of servers that the log knows nothing about."""
+
+from simpul_server.decisions.leader.group.core.eligibility import (
+    has_own_data,
+    is_eligible,
+    is_newer_than_log,
+)
+from simpul_server.decisions.leader.group.core.no_choice import (
+    OVERRIDE,
+    NoChoice,
+    describe_progress,
+    listed,
+    require_distinct_servers,
+    require_no_other_owner,
+)
+from simpul_server.decisions.leader.group.core.observation import Observation, absent_of
+from simpul_server.decisions.replicated.state import State
+from simpul_server.store.topology.group_view import START_OPTION, UNASSIGNED, ServerView
+
+
+def first_primary(observed: Observation, state: State) -> ServerView:
+    """The log knows nothing about these servers, so it chooses only if that overwrites nothing."""
+    require_no_other_owner(observed.views, state)
+    if absent := absent_of(observed, observed.addresses):
+        raise NoChoice(f"the first primary is chosen when all servers respond. Start {listed(absent)}. {OVERRIDE}")
+    require_distinct_servers(observed)
+    filled = [view for view in observed.views if view.has_keys]
+    candidates = sorted(filled or observed.views, key=lambda view: (view.is_backup, _first_rank(view), view.address))
+    view = next((view for view in candidates if all(_is_copy_of(other, view, state) for other in filled)), None)
+    if view is None:
+        raise NoChoice(
+            f"several servers have data of their own: {describe_progress(filled)}. Empty all but one. {OVERRIDE}"
+        )
+    if view.follows not in ("", UNASSIGNED):
+        raise NoChoice(
+            f"{view.address} replicates {view.follows}. Add that server to REDIS_URL, or restart {view.address} with "
+            f"{START_OPTION}"
+        )
+    generation = state.highest_generation
+    if generation and not (has_own_data(view, state) and view.progress.generation >= generation):
+        raise NoChoice(
+            f"no server has the data of generation {generation}: {describe_progress(observed.views)}. Correct "
+            f"REDIS_URL, or restore the volume. {OVERRIDE}"
+        )
+    return view
+
+
+def _first_rank(view: ServerView) -> int:
+    """The order of preference, lowest first: a primary that is in use, an unassigned server, an empty primary without
+    replicas, and a replica. The empty primary comes late because it lacks START_OPTION."""
+    if view.is_primary:
+        return 0 if view.active_replicas or view.has_keys else 2
+    return 1 if view.is_unassigned else 3
+
+
+def _is_copy_of(view: ServerView, source: ServerView, state: State) -> bool:
+    """Whether `view` may be overwritten from `source`: that is the same process, or this cluster's accepted primary, or
+    the primary from which `view` has replicated all its data."""
+    if view.run_id == source.run_id:
+        return True
+    if not source.is_primary:
+        return False
+    is_accepted = any(primary.run_id == source.run_id for primary in state.primaries) and is_eligible(source, state)
+    if is_accepted and view.cluster_id == state.cluster_id and not is_newer_than_log(view, state):
+        return True
+    return not view.is_primary and view.replication_id in source.replication_ids and view.offset <= source.offset
