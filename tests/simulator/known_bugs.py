@@ -351,7 +351,7 @@ def _refused_after_attempt() -> None:
 
 @_known_bug("answers do not wait for the replicas")
 def _no_barrier() -> None:
-    async def passed(_: Any) -> None: ...
+    async def passed(_: Any, *, is_renewal: bool = False) -> None: ...
 
     replace(barrier.Barrier, "passed", passed)
 

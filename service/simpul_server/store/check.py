@@ -30,6 +30,7 @@ from simpul_server.store.connection.redis_permissions import Rights, Send
 from simpul_server.store.durability.barrier import Barrier, Copies
 from simpul_server.store.durability.replica_probe import CONNECT_S, Probe, ReplicaProber
 from simpul_server.store.durability.replication import Replication, replication_of
+from simpul_server.store.durability.wait_connection import WaitConnection
 from simpul_server.store.topology.by_hand import find_primaries
 from simpul_server.store.topology.sentinel import Sentinels
 from simpul_server.store.topology.sentinel_health import OMISSION_ACTION
@@ -177,7 +178,8 @@ class Check:
         if offers.appendfsync == "no":
             raise StoreDiskFailed
         keys = [partition.barrier]
-        barrier = Barrier(lambda: server, found, lambda: keys, client_name=_CLIENT_NAME, timeout_s=self._timeout_s)
+        connection = WaitConnection(lambda: server, found, client_name=_CLIENT_NAME, timeout_s=self._timeout_s)
+        barrier = Barrier(connection, lambda: keys)
         barrier.copies = Copies(is_on_disk=True)
         try:
             await barrier.passed()

@@ -201,7 +201,7 @@ def _with_one_link(
 
 def _grouped(url: RedisUrl, keys: Keys, settings: LinkSettings, rights: Rights) -> Primaries:
     group = Group(url, keys.partitions[0], client_name=settings.client_name)
-    settings = settings._replace(rounds_key=group.partition.rounds)
+    settings = settings._replace(rounds_partition=group.partition)
     create_link = partial(Link, group.primary, ", ".join(url.seeds), settings, rights, server_at=url.server)
     primaries, group.link = _with_one_link(url, keys, create_link)
     group.link.why_no_primary = group.why_no_primary

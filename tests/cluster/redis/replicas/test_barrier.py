@@ -12,9 +12,10 @@ from simpul_server.settings import redis_url
 from simpul_server.store.connection import incarnation
 from simpul_server.store.connection.dial import dial
 from simpul_server.store.connection.multiplexer import Multiplexer
-from simpul_server.store.durability import barrier
+from simpul_server.store.durability import barrier, wait_connection
 from simpul_server.store.durability.barrier import Barrier, Copies
 from simpul_server.store.durability.replication import Replication
+from simpul_server.store.durability.wait_connection import WaitConnection
 from tests.harness.redis.redis_servers import ask, redis_cluster
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, eventually, redis_server
 
@@ -25,7 +26,13 @@ async def barrier_of(primary: RedisServer) -> Barrier:
     line = await dial(server, client_name="test", timeout_s=60)
     known = incarnation.parse(await line.execute("INFO"))
     line.close()
-    return Barrier(lambda: server, known, lambda: [b"key"], client_name="barrier", timeout_s=60)
+    return Barrier(WaitConnection(lambda: server, known, client_name="barrier", timeout_s=60), lambda: [b"key"])
+
+
+def barrier_on(multiplexer: Multiplexer) -> Barrier:
+    connection = WaitConnection(Mock(), incarnation.parse(b""), client_name="", timeout_s=600)
+    connection._multiplexer = multiplexer
+    return Barrier(connection, lambda: [b"key"])
 
 
 def first_replica(primary: RedisServer) -> dict:
@@ -50,10 +57,9 @@ async def test_a_repeated_wait_counts_replicas_outside_the_set_only_if_they_are_
     offsets: dict[str, int], count: int
 ) -> None:
     """In the last case the member is disconnected, and WAIT must time out instead of returning at once."""
-    url = redis_url.parse("redis://127.0.0.1")
-    waiting = Barrier(lambda: url.server(url.seeds[0]), incarnation.parse(b""), list, client_name="", timeout_s=1)
+    waiting = Barrier(Mock(), list)
     waiting.copies = Copies(("member:1",))
-    assert waiting._count_after(Replication(9, offsets, {}, frozenset())) == count
+    assert waiting._replica_count(Replication(9, offsets, {}, frozenset())) == count
 
 
 async def test_barrier_wakes_redis_while_waitaof_blocks_and_does_not_wait_for_the_pong() -> None:
@@ -63,8 +69,8 @@ async def test_barrier_wakes_redis_while_waitaof_blocks_and_does_not_wait_for_th
     transport = Mock(**{"get_extra_info.return_value": None})
     connection = Multiplexer(address="here", in_flight_max=100, timeout_s=600, on_lost=Mock())
     connection.attach(transport)
-    waiting = Barrier(Mock(), incarnation.parse(b""), lambda: [b"key"], client_name="", timeout_s=600)
-    waiting._multiplexer, waiting.copies = connection, Copies(is_on_disk=True)
+    waiting = barrier_on(connection)
+    waiting.copies = Copies(is_on_disk=True)
 
     passed = waiting.passed()
     await eventually(lambda: transport.write.called, "the round")
@@ -82,8 +88,7 @@ async def test_keep_alive_sends_nothing_during_a_round_and_its_late_reply_is_ign
     info = b"$%d\r\n%b\r\n" % (len(text), text)
     connection = Multiplexer(address="here", in_flight_max=100, timeout_s=600, on_lost=Mock())
     connection.attach(Mock(**{"get_extra_info.return_value": None}))
-    waiting = Barrier(Mock(), incarnation.parse(b""), lambda: [b"key"], client_name="", timeout_s=600)
-    waiting._multiplexer = connection
+    waiting = barrier_on(connection)
 
     waiting.keep_alive()
     passed = waiting.passed()
@@ -103,8 +108,8 @@ async def test_round_that_began_without_waitaof_does_not_pass_the_fsync_probe() 
     transport = Mock(**{"get_extra_info.return_value": None})
     connection = Multiplexer(address="here", in_flight_max=100, timeout_s=600, on_lost=Mock())
     connection.attach(transport)
-    waiting = Barrier(Mock(), incarnation.parse(b""), lambda: [b"key"], client_name="", timeout_s=600)
-    waiting._multiplexer, waiting.copies = connection, Copies(("replica:1",))
+    waiting = barrier_on(connection)
+    waiting.copies = Copies(("replica:1",))
 
     def has_sent_waitaof() -> bool:
         return b"WAITAOF" in transport.write.call_args.args[0]
@@ -129,7 +134,7 @@ async def test_callers_pass_though_a_demotion_ends_the_connection_if_the_success
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, continues: bool
 ) -> None:
     """Redis closes a connection that is in WAIT when it becomes a replica."""
-    monkeypatch.setattr(barrier, "WAIT_MS", 20_000)
+    monkeypatch.setattr(wait_connection, "WAIT_MS", 20_000)
     monkeypatch.setattr(barrier, "PATIENCE_S", 20.0 if continues else 0.5)
     with redis_server(tmp_path / "old") as old, redis_server(tmp_path / "new") as new:
         for server in (old, new):
@@ -146,7 +151,7 @@ async def test_callers_pass_though_a_demotion_ends_the_connection_if_the_success
             await eventually(lambda: ask(new, "INFO", "replication")["slave_repl_offset"] >= offset, "the copy")
             ask(new, "REPLICAOF", "NO", "ONE")
         ask(old, "REPLICAOF", "127.0.0.1", new.port)
-        await eventually(lambda: waiting._multiplexer is None or passed.done(), "the connection to end")
+        await eventually(lambda: not waiting._connection.is_open or passed.done(), "the connection to end")
         waiting.close("the link was closed")
         (outcome,) = await asyncio.gather(passed, return_exceptions=True)
         assert outcome is None if continues else isinstance(outcome, OutcomeUnknown)
@@ -157,7 +162,7 @@ async def test_callers_pass_though_a_demotion_ends_the_connection_if_the_success
 async def test_connection_lost_during_wait_passes_no_caller_and_leaves_no_unretrieved_error(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
-    monkeypatch.setattr(barrier, "WAIT_MS", 60_000)
+    monkeypatch.setattr(wait_connection, "WAIT_MS", 60_000)
     monkeypatch.setattr(barrier, "PATIENCE_S", 60.0)
     with redis_server(tmp_path) as primary:
         waiting = await barrier_of(primary)

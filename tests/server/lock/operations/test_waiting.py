@@ -1,7 +1,6 @@
 """Requests that wait on a node: who is woken, and what happens if Redis, a message or the node itself fails."""
 
 import asyncio
-from functools import partial
 from types import SimpleNamespace
 from typing import Any
 from unittest.mock import patch
@@ -360,7 +359,8 @@ async def test_request_does_not_overtake_one_whose_first_attempt_is_in_flight(
         return reply
 
     if is_slow == "the replicas":
-        one.link.barrier = two.link.barrier = SimpleNamespace(refusal=None, passed=partial(asyncio.sleep, 0.5))
+        slow = SimpleNamespace(refusal=None, ticket=lambda **_: None, passed=lambda **_: asyncio.sleep(0.5))
+        one.link.barrier = two.link.barrier = slow
     else:
         one.link.send = reply_late
     waiting = []
