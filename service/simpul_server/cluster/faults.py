@@ -6,7 +6,7 @@ from simpul.common.output.shell_command import shell_command
 from simpul_server.cluster.guidance import RUNBOOK, page_about
 from simpul_server.cluster.nodes import ClusterNode
 from simpul_server.decisions.authority import Authority
-from simpul_server.decisions.node.admission import WRONG_URL, has_wrong_url
+from simpul_server.decisions.node.admission import WRONG_URL
 from simpul_server.decisions.status.group_status import advice_in
 from simpul_server.decisions.status.node_health import NodeHealth
 from simpul_server.error_registry import (
@@ -84,7 +84,7 @@ def _blocked_writes(primaries: Primaries, authority: Authority) -> list[ClusterF
 def _group_faults(primaries: Primaries, authority: Authority) -> list[ClusterFault]:
     """Why the leader chooses no primary for a replication group, or why this node takes no part in it."""
     reason = primaries.group.notice.blocker if primaries.group else ""
-    if has_wrong_url(primaries, authority.member.machine.state):
+    if authority.fence.has_wrong_url:
         reason = WRONG_URL
     if not reason:
         return []

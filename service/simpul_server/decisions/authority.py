@@ -7,12 +7,12 @@ from pathlib import Path
 
 from simpul_server.decisions.generations.assembly import create_generation_control
 from simpul_server.decisions.generations.clock_control import ClockControl
+from simpul_server.decisions.generations.control import GenerationControl
 from simpul_server.decisions.generations.execute import Proposer
 from simpul_server.decisions.leader import leader_requests
-from simpul_server.decisions.leader.external_policy import ExternalInSyncRules
-from simpul_server.decisions.leader.group.control import GroupControl
-from simpul_server.decisions.leader.group.in_sync_rules import GroupInSyncRules
-from simpul_server.decisions.leader.group.peers import SURVEY_PATH
+from simpul_server.decisions.leader.external_policy import ExternalPolicy
+from simpul_server.decisions.leader.failover_policy import FailoverPolicy
+from simpul_server.decisions.leader.group.policy import GroupPolicy
 from simpul_server.decisions.leader.in_sync import DurabilitySettings, InSyncControl
 from simpul_server.decisions.leader.leader_requests import LeaderClient, LeaderRequests
 from simpul_server.decisions.leader.lost_disks import LostDisks
@@ -99,50 +99,38 @@ class Authority:
 
     def connect(self, primaries: Primaries, scripts: Scripts) -> None:
         """Create the components that need Redis. The connections to Redis need the fence, so it is created earlier."""
+        member = self.member
+        node_statuses = NodeStatuses(steady_s)
+        self._policy = self._choose_policy(primaries, node_statuses)
+        self.fence_scripts = FenceScripts(self.shipped, primaries, self._keys)
+        self.reconciler = self._create_reconciler(primaries, scripts, node_statuses)
+        lost_disks = LostDisks(member.runner, member.machine, member.decisions)
+        self.leader_requests = LeaderRequests(member.runner, self.reconciler, lost_disks)
+        self._leader = LeaderConnection(member.id, member.runner, member.network, self._leader_handlers())
+        self.leader = LeaderClient(self._leader, self.removal.leader_elsewhere)
+        self._reporter = self._create_reporter(primaries)
+        self.fence.connect(primaries, scripts, self._reporter, self._policy.node_rules)
+        self.rollback = RollbackWatch(
+            member.machine, self.fence.tokens, primaries, scripts, self._reporter, place_of=self._place
+        )
+
+    def _choose_policy(self, primaries: Primaries, node_statuses: NodeStatuses) -> FailoverPolicy:
+        """In a replication group the log promotes replicas, and otherwise somebody else does."""
+        member = self.member
+        if primaries.group is not None:
+            return GroupPolicy(member, primaries.group, node_statuses, failover_s=self._config.failover_ms / 1000)
+        return ExternalPolicy(member.runner, member.machine, member.decisions, primaries, node_statuses)
+
+    def _create_reconciler(self, primaries: Primaries, scripts: Scripts, node_statuses: NodeStatuses) -> Reconciler:
         config, member = self._config, self.member
         machine, decisions, runner = member.machine, member.decisions, member.runner
-        node_statuses = NodeStatuses(steady_s)
-        self.fence_scripts = FenceScripts(self.shipped, primaries, self._keys)
-        client_name = f"simpul-{config.node_id}-replicas"
-        in_sync = InSyncControl(
-            machine,
-            decisions,
-            primaries,
-            DurabilitySettings(config.durability != "primary", config.in_sync_minimum, client_name),
-            rules=GroupInSyncRules(primaries.group.url)
-            if primaries.group
-            else ExternalInSyncRules(has_one_address=primaries.has_one_address),
-            electors=Electors(
-                redis_url.parse(config.redis_url), primaries.finder, self._keys.trial_channel, client_name=client_name
-            ),
-            node_statuses=node_statuses,
-            members=lambda: member.members.names,
-        )
-        control = create_generation_control(
-            machine,
-            primaries,
-            self._keys,
-            self.fence_scripts,
-            proposer=Proposer(machine, decisions, self._earlier_leases, in_sync),
-            tokens=self.fence.tokens,
-            node_statuses=node_statuses,
-            known_holds=self._known_holds,
-            clocks=ClockControl(
-                machine,
-                primaries,
-                self.fence.trusted_time,
-                is_on=lambda: scripts.supports(TIME_BOUND) and not movable_time.IS_ON,
-            ),
-        )
-        self._group: GroupControl | None = None
-        if primaries.group is not None:
-            self._group = GroupControl(member, primaries.group, node_statuses, failover_s=config.failover_ms / 1000)
-        self.reconciler = Reconciler(
+        in_sync = self._create_in_sync_control(primaries, node_statuses)
+        return Reconciler(
             runner,
             machine,
             decisions,
             node_statuses=node_statuses,
-            generation_control=control,
+            generation_control=self._create_generation_control(primaries, scripts, node_statuses, in_sync),
             in_sync=in_sync,
             rollout=Rollout(machine, decisions, node_statuses, self.shipped, is_automatic=config.scripts_auto),
             membership=Membership(
@@ -151,27 +139,61 @@ class Authority:
             suspensions=Suspensions(
                 machine, decisions, node_statuses, members=lambda: member.members.names, shipped=self.shipped.version
             ),
-            group=self._group,
+            policy=self._policy,
         )
-        self.leader_requests = LeaderRequests(runner, self.reconciler, LostDisks(runner, machine, decisions))
-        self._leader = LeaderConnection(member.id, runner, member.network, self._leader_handlers())
-        self.leader = LeaderClient(self._leader, self.removal.leader_elsewhere)
-        self._reporter = Reporter(
+
+    def _create_in_sync_control(self, primaries: Primaries, node_statuses: NodeStatuses) -> InSyncControl:
+        config, member = self._config, self.member
+        client_name = f"simpul-{config.node_id}-replicas"
+        url = redis_url.parse(config.redis_url)
+        return InSyncControl(
+            member.machine,
+            member.decisions,
+            primaries,
+            DurabilitySettings(config.durability != "primary", config.in_sync_minimum, client_name),
+            rules=self._policy.in_sync_rules,
+            electors=Electors(url, primaries.finder, self._keys.trial_channel, client_name=client_name),
+            node_statuses=node_statuses,
+            members=lambda: member.members.names,
+        )
+
+    def _create_generation_control(
+        self, primaries: Primaries, scripts: Scripts, node_statuses: NodeStatuses, in_sync: InSyncControl
+    ) -> GenerationControl:
+        machine = self.member.machine
+        clocks = ClockControl(
+            machine,
+            primaries,
+            self.fence.trusted_time,
+            is_on=lambda: scripts.supports(TIME_BOUND) and not movable_time.IS_ON,
+        )
+        return create_generation_control(
+            machine,
+            primaries,
+            self._keys,
+            self.fence_scripts,
+            proposer=Proposer(machine, self.member.decisions, self._earlier_leases, in_sync),
+            tokens=self.fence.tokens,
+            node_statuses=node_statuses,
+            known_holds=self._known_holds,
+            clocks=clocks,
+        )
+
+    def _create_reporter(self, primaries: Primaries) -> Reporter:
+        member = self.member
+        return Reporter(
             member.id,
-            runner=runner,
-            machine=machine,
-            decisions=decisions,
+            runner=member.runner,
+            machine=member.machine,
+            decisions=member.decisions,
             leader=self._leader,
             fence=self.fence,
             leases=self.leases,
             delegation=self.delegation,
             primaries=primaries,
+            rules=self._policy.node_rules,
             shipped=self.shipped.version,
             earlier_leases=self._earlier_leases,
-        )
-        self.fence.connect(primaries, scripts, self._reporter)
-        self.rollback = RollbackWatch(
-            machine, self.fence.tokens, primaries, scripts, self._reporter, place_of=self._place
         )
 
     def _place(self) -> int:
@@ -189,7 +211,7 @@ class Authority:
             removal.PATH: self.removal.handle,
             script_sources.PATH: self.script_sources.handle,
             JOIN_PATH: self._admit_newcomer,
-            **({SURVEY_PATH: self._group.peers.handle_survey} if self._group else {}),
+            **self._policy.peer_handlers(),
         }
 
     async def _admit_newcomer(self, newcomer: NodeId, _: bytes) -> bytes:
@@ -221,8 +243,7 @@ class Authority:
     def start(self) -> None:
         self.member.start()
         self.reconciler.start()
-        if self._group is not None:
-            self._group.start()
+        self._policy.start()
         self._reporter.start()
         self.rollback.start()
         self.ended_leases.start()
@@ -249,8 +270,7 @@ class Authority:
         await self.ended_leases.stop()
         await self.rollback.stop()
         await self._reporter.stop()
-        if self._group is not None:
-            await self._group.stop()
+        await self._policy.stop()
         await self.reconciler.stop()
         await self.member.stop()
         self._leader.close()

@@ -1,18 +1,24 @@
-"""What the leader does differently, depending on who promotes a replica.
+"""What a node and a leader do differently, depending on who promotes a replica.
 
 There are two cases, and REDIS_URL chooses one when the node is assembled. In a replication group the log promotes
-(`group/`). Everywhere else somebody else does: Sentinel, Redis Cluster, a provider or an operator
+(`group/policy.py`). Everywhere else somebody else does: Sentinel, Redis Cluster, a provider or an operator
 (`external_policy.py`).
+
+While a cluster enters or leaves a group, the URL and the log disagree. Each policy handles its side of that.
 """
 
 from collections.abc import Collection, Iterable
 from typing import Protocol
 
+from simpul_server.decisions.leader.disagreement import Disagreement
 from simpul_server.decisions.leader.replica_watch import ReplicaWatch
+from simpul_server.decisions.node.topology_rules import NodeRules
 from simpul_server.decisions.replicated.commands import InSync, Replica
 from simpul_server.decisions.replicated.state import State
+from simpul_server.raft.peers.listener import PeerHandler
 from simpul_server.store.durability.replica_probe import Probe
 from simpul_server.store.durability.replication import Replication
+from simpul_server.store.topology.group_view import LeaderNotice
 
 
 class InSyncRules(Protocol):
@@ -40,3 +46,45 @@ class InSyncRules(Protocol):
 
         `reached` has the run ids of the primaries whose sets were just read.
         """
+
+
+class FailoverPolicy(Protocol):
+    @property
+    def node_rules(self) -> NodeRules: ...
+
+    @property
+    def in_sync_rules(self) -> InSyncRules: ...
+
+    @property
+    def disagreement(self) -> Disagreement:
+        """Tracks which nodes reach another Redis than the leader."""
+
+    def start(self) -> None:
+        """Starts the background work of failovers, if there is any."""
+
+    async def stop(self) -> None: ...
+
+    def peer_handlers(self) -> dict[str, PeerHandler]:
+        """Handlers for requests from other nodes, by path."""
+
+    @property
+    def notice(self) -> LeaderNotice | None:
+        """What the leader's responses to reports say about its replication group."""
+
+    async def fail_over(self, address: str, request_id: str, *, accepts_loss: bool, by: str) -> str:
+        """Carries out an operator's order, and returns the new primary. Raises as `GroupControl.fail_over` does."""
+
+    # Called in each pass of the reconciler
+
+    async def resolve_url_conflict(self) -> str:
+        """Acts if REDIS_URL contradicts the log. Returns that conflict, or else an empty text. Raises the errors of
+        decisions."""
+
+    def opposing_nodes(self, run_id: str, seen: Collection[str]) -> tuple[str, ...]:
+        """The names of the nodes that keep the leader from accepting the process `run_id`."""
+
+    async def step_down_after_missed_failover(self) -> None:
+        """Transfers the leadership if most nodes have followed a failover, and this one has not."""
+
+    async def step_down_without_redis(self, *, has_redis: bool, is_outvoted: bool) -> None:
+        """Transfers the leadership if this node has long reached no Redis, or another one than most nodes."""

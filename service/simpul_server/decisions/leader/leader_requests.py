@@ -12,7 +12,6 @@ from simpul_server.decisions.node.leader_connection import LeaderConnection, Not
 from simpul_server.decisions.replicated.commands import Outcome, refused
 from simpul_server.error_registry import (
     DecisionUnknown,
-    FailoverRefused,
     MemberUnknown,
     NotCommitted,
     RaftMessageInvalid,
@@ -161,9 +160,7 @@ class LeaderRequests:
         }
 
     async def _fail_over(self, request: FailOver) -> str:
-        if (group := self._reconciler.group) is None:
-            raise FailoverRefused(reason="the leader's REDIS_URL names no replication group")
-        return await group.fail_over(
+        return await self._reconciler.policy.fail_over(
             request.address, request.request_id, accepts_loss=request.accepts_loss, by=request.by
         )
 

@@ -1,12 +1,13 @@
 """Notices that the leader reaches no Redis, or another one than the other nodes, and hands its leadership over.
 
-Only a leader can accept a new primary. So one that is cut off, or has a wrong REDIS_URL, would block all nodes.
+It judges by the nodes' reports. The `FailoverPolicy` decides which of these checks apply.
 """
 
 import logging
 from collections.abc import Collection
 
 from simpul_server.decisions.leader.disagreement import Disagreement
+from simpul_server.decisions.leader.hand_over import hand_over
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.raft.messages import NodeId
@@ -18,7 +19,6 @@ log = logging.getLogger("simpul.decisions")
 WITHOUT_REDIS_S = 2.0
 """How many seconds a leader stays without Redis, while another node reaches it, before it gives up leadership. With
 more, recovery from a failover or a data loss can begin later. With less, a short interruption moves the leadership."""
-HAND_OVER_S = 0.5
 
 
 class MisplacedLeaderCheck:
@@ -33,8 +33,6 @@ class MisplacedLeaderCheck:
     def opposing_nodes(self, run_id: str, seen: Collection[str]) -> tuple[str, ...]:
         """The names of the nodes that still reach an accepted primary, if they outvote those that reach `run_id`."""
         state = self._machine.state
-        if state.group is not None:
-            return ()  # the log has chosen this server, so a node at another one is only behind
         opposing_nodes = self._node_statuses.opposing_nodes(run_id, seen, state)
         if opposing_nodes:
             self.disagreement.note_objections(opposing_nodes)
@@ -44,14 +42,10 @@ class MisplacedLeaderCheck:
         """Transfers leadership if most nodes have followed a failover and this one has not, because only a leader can
         accept the new primary. Any other Redis may be a mistake in their settings, and causes only a warning."""
         state = self._machine.state
-        if state.group is not None:
-            return  # every node follows the log
         voters = [node for node in self.disagreement.at_new_primary(state) if node in self._runner.members.voters]
         if voters:
             self.disagreement.reset()  # so that a failed transfer is not repeated at once
-            handed = await self._runner.hand_over(HAND_OVER_S, voters[0])
-            outcome = "handed over" if handed else "kept"
-            log.warning("Most nodes reach a new Redis primary, and this node does not; leadership %s", outcome)
+            await hand_over(self._runner, state, voters[0], "most nodes reach a new Redis primary, unlike this one")
             return
         elsewhere = self.disagreement.at_unaccepted_redis(state)
         if elsewhere - self._warned_of:
@@ -76,6 +70,5 @@ class MisplacedLeaderCheck:
         better = self._node_statuses.voter_with_redis(self._machine.state, voters, must_be_accepted=is_outvoted)
         if better is not None and now - self._without_redis_since > WITHOUT_REDIS_S:
             self._without_redis_since = None
-            handed = await self._runner.hand_over(HAND_OVER_S, better)
             problem = "is not the one that the other nodes use" if is_outvoted else "is unreachable"
-            log.warning("This node's Redis %s; leadership %s", problem, "handed over" if handed else "kept")
+            await hand_over(self._runner, self._machine.state, better, f"this node's Redis {problem}")

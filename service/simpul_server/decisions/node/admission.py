@@ -37,6 +37,8 @@ class CurrentFence(Protocol):
     changed: asyncio.Event
     tokens: HighestTokens
 
+    @property
+    def has_wrong_url(self) -> bool: ...
     def accepts_primary(self, incarnation: Incarnation) -> bool: ...
 
 
@@ -90,7 +92,7 @@ class Admission:
         return StoreUnblessed(address=link.address, incarnation=accepted, reason=self._why_unaccepted(response))
 
     def _why_unaccepted(self, response: ReportResponse | None) -> str:
-        if has_wrong_url(self._primaries, self._machine.state):
+        if self._fence.has_wrong_url:
             return WRONG_URL
         if response is None:
             return "there is no leader to accept it"
@@ -99,12 +101,6 @@ class Admission:
         if not self._machine.state.primaries:
             return "the leader has not accepted a Redis yet"
         return "the leader reaches a different Redis"
-
-
-def has_wrong_url(primaries: Primaries, state: State) -> bool:
-    """Whether the cluster uses a replication group, and this node does not. It would miss a failover, and its writes
-    would not be counted in the data."""
-    return state.group is not None and primaries.group is None
 
 
 def accepted_of(state: State) -> Accepted:

@@ -12,6 +12,7 @@ from simpul_server.decisions.generations.control import Disputed, Foreign, Respo
 from simpul_server.decisions.generations.core.records import Records
 from simpul_server.decisions.generations.restoration import Restoration
 from simpul_server.decisions.leader import misplaced_leader, reconciler
+from simpul_server.decisions.leader.external_policy import ExternalPolicy
 from simpul_server.decisions.leader.reconciler import Reconciler
 from simpul_server.decisions.leader.rollout import Rollout
 from simpul_server.decisions.leader.suspensions import Suspensions
@@ -116,7 +117,9 @@ class Leader:
         self.cluster, self.member, self.redis = cluster, member, Redis(member)
         self.statuses = member.statuses
         machine, decisions = member.machine, member.decisions
+        primaries: Any = SimpleNamespace(moving_address=None, has_one_address=False)
         parts: Any = {
+            "policy": ExternalPolicy(member.runner, machine, decisions, primaries, member.statuses),
             "generation_control": self.redis,
             "membership": self,
             "suspensions": Suspensions(machine, decisions, member.statuses, members=lambda: cluster.all, shipped=""),

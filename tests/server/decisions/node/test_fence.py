@@ -14,6 +14,7 @@ from simpul_server.decisions.node.fence import Fence
 from simpul_server.decisions.node.fence_scripts import CHECK_WRITABLE
 from simpul_server.decisions.node.reports import ReportResponse
 from simpul_server.decisions.node.rollback import RAISE_TOKEN_COUNTER, RollbackWatch
+from simpul_server.decisions.node.topology_rules import ExternalNodeRules
 from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.decisions.replicated.commands import (
     AcceptedPrimary,
@@ -69,7 +70,7 @@ class Node:
 
     def connect(self) -> None:
         parts: Any = self.redis, self, self
-        self.fence.connect(*parts)
+        self.fence.connect(*parts, ExternalNodeRules(None))
 
     def activate(self, script_set: ScriptSet, generation: int, fence: bytes) -> None:
         self.active.append((script_set.version, generation, fence))

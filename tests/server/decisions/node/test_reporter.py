@@ -13,6 +13,7 @@ from simpul_server.decisions.node.delegation import GRANT_GRACE_S, Delegation
 from simpul_server.decisions.node.fence import Fence
 from simpul_server.decisions.node.reporter import LEADERLESS_S, Reporter
 from simpul_server.decisions.node.reports import Report, ReportResponse, encoder, report_decoder
+from simpul_server.decisions.node.topology_rules import ExternalNodeRules
 from simpul_server.decisions.recovery.announcement import LeaseAnnouncement
 from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
 from simpul_server.decisions.recovery.leases import Leases
@@ -70,13 +71,14 @@ class Node:
             fence=self.fence,
             leases=self.leases,
             delegation=self.delegation,
+            rules=ExternalNodeRules(None),
             shipped="set",
             earlier_leases=settled,
             **parts,
         )
         scripts: Any = self
         primaries: Any = redis
-        self.fence.connect(primaries, scripts, self.reporter)
+        self.fence.connect(primaries, scripts, self.reporter, ExternalNodeRules(None))
         self._changed = asyncio.Event()
 
     def activate(self, *_: Any) -> None: ...

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from simpul_server.decisions.node.fence import Fence
+from simpul_server.decisions.node.topology_rules import ExternalNodeRules
 from simpul_server.decisions.replicated.commands import AcceptedPrimary
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.state import Generation, State, StoredSet
@@ -433,7 +434,12 @@ async def test_an_accepted_redis_that_refuses_the_scripts_is_not_called_another(
         machine.state = State(generations=[accepted], script_sets={"one": stored}, activations=["one"])
         node.answer = refuse
         async with linked(f"redis://{node.address}", fence) as primaries:
-            fence.connect(primaries, Scripts(primaries, fence, KEYS, outcome_keep_ms=60_000), Leader())
+            fence.connect(
+                primaries,
+                Scripts(primaries, fence, KEYS, outcome_keep_ms=60_000),
+                Leader(),
+                ExternalNodeRules(primaries.moving_address),
+            )
             await eventually(lambda: isinstance(primaries.refusal, StoreRefused), "the refusal")
             assert "see this node's log" in primaries.refusal.detail
             node.answer = lambda _: None
@@ -452,7 +458,7 @@ async def test_promoted_replica_carries_traffic_once_it_has_the_scripts_in_use()
         node.answer = scripted(lambda _: None, OK)
         async with linked(f"redis://{node.address}", fence) as primaries:
             scripts = Scripts(primaries, fence, KEYS, outcome_keep_ms=60_000)
-            fence.connect(primaries, scripts, Leader())
+            fence.connect(primaries, scripts, Leader(), ExternalNodeRules(primaries.moving_address))
             await eventually(lambda: primaries.is_up, "the first connection")
             await get(scripts)
 

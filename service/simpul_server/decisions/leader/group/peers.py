@@ -1,12 +1,12 @@
 """What the other nodes contribute to a failover: which servers their REDIS_URL names, and which ones they reach."""
 
 import asyncio
-import logging
 from collections import Counter
 from contextlib import suppress
 
 import msgspec
 
+from simpul_server.decisions.leader.hand_over import hand_over
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.member import Member
 from simpul_server.raft.messages import NodeId
@@ -14,12 +14,9 @@ from simpul_server.raft.peers.connection import request_once
 from simpul_server.store.topology.group import Group
 from simpul_server.store.topology.group_view import ServerView
 
-log = logging.getLogger("simpul.decisions")
-
 SURVEY_PATH = "/raft/redis-group"
 SURVEY_S = 0.5
 """How long a node tries to reach each server."""
-HAND_OVER_S = 0.5
 _SURVEY_DEADLINE_S = SURVEY_S + 0.2
 
 
@@ -108,5 +105,4 @@ class Peers:
         return [view.run_id for view in results if isinstance(view, ServerView) and not view.is_loading]
 
     async def hand_over(self, node: NodeId, because: str) -> None:
-        log.warning("Redis group: %s should lead, because %s", self._member.name_of(node), because)
-        await self._member.runner.hand_over(HAND_OVER_S, node)
+        await hand_over(self._member.runner, self._member.machine.state, node, because)
