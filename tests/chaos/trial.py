@@ -121,6 +121,7 @@ async def _strike(nemesis: Nemesis, made: World, recorder: Recorder, rng: random
     )
     await _let_work(recorder, TAIL_S, TAIL_EVENTS)
     ended_ms = recorder.now_ms()
+    made.speed_up_disks()  # the topics are drained one message at a time
     await _wait_for_required_operations(recorder)
     if nemesis.clock_steps == "forwards" and await asyncio.to_thread(made.reports_unrestored_holds):
         recorder.fault(nemesis.name, began_ms, ends_leases=True)

@@ -152,6 +152,11 @@ class World:
 
         return comes
 
+    def speed_up_disks(self) -> None:
+        if self.setup.fsync_ms is not None:
+            for disk in (*self.node_disks, *(server.disk for server in self.group.servers)):
+                disk.set_fsync_ms(0)
+
     def faketime_file(self, number: int) -> Path:
         return self.folder / f"clock-{number}"
 

@@ -1,7 +1,7 @@
 """Slow disks, stalled disks and power cuts in a replication group with `appendfsync always`.
 
 A *host* is a server and the node of the same number. Their disks stall together, and lose their power together.
-No nemesis gives an operator's order, and none excuses a lost write.
+No nemesis gives an operator's order, and only the one with `everysec` excuses a lost write.
 """
 
 import random
@@ -13,7 +13,7 @@ from dataclasses import replace
 from simpul import Simpul
 
 from tests.chaos.group_servers import FaultyDiskMember
-from tests.chaos.nemeses.group import group_nemesis
+from tests.chaos.nemeses.group import FAILOVER_S, group_nemesis
 from tests.chaos.nemeses.group_steps import in_sync, no_failover, restart, slow_down_copies, wait_for_writes
 from tests.chaos.nemeses.registry import FAULT_S, GROUP_FAMILY, nemesis
 from tests.chaos.second_faults.workload import is_lost
@@ -64,7 +64,7 @@ def group_all_disks_stall(world: World, rng: random.Random) -> None:
 
 def _stall(world: World, rng: random.Random, servers: Sequence[FaultyDiskMember]) -> None:
     disks = _disks_of(world, servers)
-    with _only_delays(world):
+    with _only_delays(world, stalled=servers):
         for _ in range(STALLS):
             for disk in disks:
                 disk.stall()
@@ -81,8 +81,11 @@ def _disks_of(world: World, servers: Sequence[FaultyDiskMember]) -> list[Simulat
 
 
 @contextmanager
-def _only_delays(world: World) -> Iterator[None]:
-    """Fails after a failover, a full copy, a removal from the in-sync set, or the loss of a lock that is renewed."""
+def _only_delays(world: World, stalled: Sequence[FaultyDiskMember] = ()) -> Iterator[None]:
+    """Fails after a failover, a full copy, or the loss of a lock that is renewed.
+
+    Only a `stalled` replica may leave the in-sync set, because all writes wait for it.
+    """
     copies = world.group.full_copies()
     with closing(Simpul([node.url for node in world.nodes])) as client:
         hold = client.lock("held throughout", ttl=LEASE_S).acquire()
@@ -92,6 +95,8 @@ def _only_delays(world: World) -> Iterator[None]:
     assert world.group.full_copies() == copies, "a replica needed a full copy"
     lines = (line for node in world.nodes for line in node.log.read_text().splitlines())
     removals = [line for line in lines if "left the in-sync set" in line]
+    stalled_ports = [server.address.rpartition(":")[2] for server in stalled]
+    removals = [line for line in removals if not any(f":{port} " in line for port in stalled_ports)]
     assert not removals, f"a needless removal: {removals}"
 
 
@@ -106,12 +111,23 @@ def group_power_cut(world: World, rng: random.Random) -> None:
 
 @group_nemesis(DISKS, failovers=2, has_survivor=False)
 def group_power_cut_after_failover(world: World, rng: random.Random) -> None:
+    """The primary loses its power first. The cut of all hosts comes during the failover, or about a second after it."""
+    _cut_power_after_failover(world, rng, rng.choice(((0, FAILOVER_S), AFTER_FAILOVER_S)))
+
+
+@nemesis(GROUP_FAMILY, setup=replace(DISKS, fsync="everysec"), loses=True, failovers=2)
+def group_power_cut_after_failover_everysec(world: World, rng: random.Random) -> None:
+    """The new generation may be on no disk yet. Acknowledged writes may be lost, but no operator is needed."""
+    _cut_power_after_failover(world, rng, AFTER_FAILOVER_S)
+
+
+def _cut_power_after_failover(world: World, rng: random.Random, delay_s: tuple[float, float]) -> None:
     primary, *replicas = in_sync(world)
     cut_power(primary)
     wait_until(lambda: any(replica.info().get("role") == "master" for replica in replicas), "a promotion")
     if rng.random() < 0.5:
         primary.start(wait=False)
-    time.sleep(rng.uniform(*AFTER_FAILOVER_S))
+    time.sleep(rng.uniform(*delay_s))
     _cut_all_power(world)
     _restore_power(world, rng)
 
@@ -131,7 +147,8 @@ def group_power_cut_during_full_copy(world: World, rng: random.Random) -> None:
 
 @group_nemesis(DISKS, failovers=2, has_survivor=False)
 def group_power_cut_during_rewrite(world: World, rng: random.Random) -> None:
-    """Both replicas have a full copy only in their memory when the primary loses its power, and they follow soon."""
+    """Both replicas have a full copy only in their memory when the primary loses its power, and they follow soon.
+    Valkey 9 needs no rewrite: it keeps the file of the copy."""
     primary, *replicas = in_sync(world)
     for replica in replicas:
         cut_power(replica)
@@ -139,7 +156,7 @@ def group_power_cut_during_rewrite(world: World, rng: random.Random) -> None:
     _overflow_backlog(primary)
     for replica in replicas:
         replica.start()
-    wait_until(lambda: all(replica.disk.intercepted_rewrites for replica in replicas), "the rewrites after the copies")
+    wait_until(lambda: all(replica.info().get("master_link_status") == "up" for replica in replicas), "the copies")
     time.sleep(5 * FAULT_S)  # long enough to join the in-sync set, if the memory counted
     cut_power(primary)
     time.sleep(3 * FAULT_S)
