@@ -19,6 +19,8 @@ from simpul_server.settings.definitions import SETTINGS, Setting, Settings
 
 PEER_PORT_OFFSET = 10_000
 SECRETS_MAX = 2
+_GROUP_STORE_TIMEOUT_MS = 3000
+"""The default of SIMPUL_FAILOVER_MS. A node that gave up earlier would fail calls to a primary that the group keeps."""
 
 
 class ConfigError(ValueError):
@@ -156,6 +158,9 @@ def load(env: Mapping[str, str] | None = None) -> Config:
             # Only now, because quotes may be part of a secret or of the name of a folder.
             values[setting.field] = _parse(setting, unquoted(text) or setting.default, scheme)
     values["self_url"] = values["self_url"] or f"http://127.0.0.1:{values['http_port']}"
+    is_group = redis_url.parse(values["redis_url"]).topology is redis_url.Topology.GROUP
+    if is_group and not trimmed(env.get("SIMPUL_STORE_TIMEOUT_MS", "")):
+        values["store_timeout_ms"] = _GROUP_STORE_TIMEOUT_MS
     config = Config(**values)
     if config.join and config.peers:
         raise ConfigError(
@@ -166,7 +171,7 @@ def load(env: Mapping[str, str] | None = None) -> Config:
             f"SIMPUL_IN_SYNC_MIN={config.in_sync_min} has no effect with SIMPUL_DURABILITY=primary, which waits for no "
             "replica: unset one of them"
         )
-    if config.durability == "primary" and redis_url.parse(config.redis_url).topology is redis_url.Topology.GROUP:
+    if config.durability == "primary" and is_group:
         raise ConfigError(
             "SIMPUL_DURABILITY=primary waits for no replica, so the group in REDIS_URL could never fail over: unset it"
         )

@@ -16,6 +16,12 @@ def test_a_node_starts_with_nothing_set() -> None:
     assert config.founders == (config.self_url,)
 
 
+def test_calls_to_a_group_outlast_a_stall_that_causes_no_failover() -> None:
+    group = {"REDIS_URL": "redis+group://a,b,c"}
+    assert load(group).store_timeout_ms == load(group).failover_ms > load({}).store_timeout_ms
+    assert load({**group, "SIMPUL_STORE_TIMEOUT_MS": "2000"}).store_timeout_ms == 2000
+
+
 def test_the_names_of_the_original_service_are_honoured() -> None:
     config = load(
         {
