@@ -29,12 +29,14 @@ static volatile struct {
   int64_t fsyncs, fsync_us, is_stalled, rewrite_mode, intercepted_rewrites;
 } *disk;
 static int has_overwritten;
+static pid_t first_pid;
 
 __attribute__((constructor)) static void map_control_file(void) {
   int file = open(getenv("SIMULATED_DISK"), O_RDWR);
   disk = mmap(NULL, sizeof *disk, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
   if (disk == MAP_FAILED) abort();
   close(file);
+  first_pid = getpid();
   prctl(PR_SET_TIMERSLACK, 1); /* The default would add 50 microseconds to each fsync. */
 }
 
@@ -62,8 +64,10 @@ static void set_synced_size(int fd, int64_t size) {
   if (fsetxattr(fd, SYNCED_SIZE, &size, sizeof size, 0) && errno == ENOTSUP) abort();
 }
 
-/* Whether this is the file that the child process of a rewrite writes. The parent knows it as temp-rewriteaof-bg-PID. */
+/* Whether this is the file that the child process of a rewrite writes. The parent knows it as temp-rewriteaof-bg-PID.
+ * A server that starts empty writes its first file in the same way, but without a child. */
 static int is_rewrite(int fd) {
+  if (getpid() == first_pid) return 0;
   char path[PATH_MAX], name[64];
   path_of(fd, "", path);
   snprintf(name, sizeof name, "/temp-rewriteaof-%d.aof", getpid());

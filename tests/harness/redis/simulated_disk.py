@@ -92,10 +92,11 @@ class SimulatedDisk:
                 copy.write_bytes(file.read(sizes[path]))
         return target
 
-    def drop_unsynced(self) -> int:
+    def drop_unsynced(self, subfolder: Path | None = None) -> int:
         """Undo the writes that no fsync has followed, and return their bytes. The processes must have ended."""
-        dropped = sum(_undo_overwrites(undo) for undo in list(self.folder.rglob(f"*{_UNDO_SUFFIX}")))
-        for path in self._files():
+        folder = subfolder or self.folder
+        dropped = sum(_undo_overwrites(undo) for undo in list(folder.rglob(f"*{_UNDO_SUFFIX}")))
+        for path in _files_in(folder):
             excess = path.stat().st_size - _synced_size(path)
             if excess > 0:
                 os.truncate(path, _synced_size(path))
@@ -106,29 +107,30 @@ class SimulatedDisk:
         """Make all files durable, such as those that the test has put into the folder."""
         for undo in list(self.folder.rglob(f"*{_UNDO_SUFFIX}")):
             undo.unlink()
-        for path in self._files():
+        for path in _files_in(self.folder):
             os.setxattr(path, _SYNCED_SIZE, _SIZE.pack(path.stat().st_size))
-
-    def _files(self) -> dict[Path, int]:
-        """The inode of each file. Logs are left out, so that they survive for whoever reads a failed test."""
-        while True:
-            with suppress(FileNotFoundError):  # the server has renamed a file meanwhile
-                paths = [path for path in self.folder.rglob("*") if path.suffix != _LOG_SUFFIX]
-                return {path: path.stat().st_ino for path in paths if path.is_file()}
 
     @contextmanager
     def _open_files(self) -> Iterator[dict[Path, BinaryIO]]:
         """Opens the files as they are at one moment, although a rewrite may be replacing them."""
         while True:
-            inodes = self._files()
+            inodes = _files_in(self.folder)
             with ExitStack() as stack:
                 try:
                     files: dict[Path, BinaryIO] = {path: stack.enter_context(path.open("rb")) for path in inodes}
                 except FileNotFoundError:
                     continue
-                if self._files() == inodes:
+                if _files_in(self.folder) == inodes:
                     yield files
                     return
+
+
+def _files_in(folder: Path) -> dict[Path, int]:
+    """The inode of each file. Logs are left out, so that they survive for whoever reads a failed test."""
+    while True:
+        with suppress(FileNotFoundError):  # the server has renamed a file meanwhile
+            paths = [path for path in folder.rglob("*") if _LOG_SUFFIX not in path.suffixes]
+            return {path: path.stat().st_ino for path in paths if path.is_file()}
 
 
 def _synced_size(file: Path | int) -> int:
