@@ -19,8 +19,8 @@ from simpul_server.settings.definitions import SETTINGS, Setting, Settings
 
 PEER_PORT_OFFSET = 10_000
 SECRETS_MAX = 2
-_GROUP_STORE_TIMEOUT_MS = 3000
-"""The default of SIMPUL_FAILOVER_MS. A node that gave up earlier would fail calls to a primary that the group keeps."""
+_GROUP_STORE_TIMEOUT_MS = 2500
+"""Outlasts a stall of 2 s, for which a group keeps its primary. Clients wait 3 s for a node's response."""
 
 
 class ConfigError(ValueError):

@@ -4,6 +4,7 @@ import os
 
 import pytest
 from simpul.common.arguments.spelling import misspelt_variables
+from simpul.transport.retry_policy import RESPONSE_TIMEOUT_S
 
 from simpul_server.settings.config import ConfigError, load
 from simpul_server.settings.definitions import SETTINGS, Setting
@@ -16,9 +17,9 @@ def test_a_node_starts_with_nothing_set() -> None:
     assert config.founders == (config.self_url,)
 
 
-def test_calls_to_a_group_outlast_a_stall_that_causes_no_failover() -> None:
+def test_calls_to_a_group_outlast_a_stall_of_2_s_but_not_the_timeout_of_clients() -> None:
     group = {"REDIS_URL": "redis+group://a,b,c"}
-    assert load(group).store_timeout_ms == load(group).failover_ms > load({}).store_timeout_ms
+    assert 2000 < load(group).store_timeout_ms < RESPONSE_TIMEOUT_S * 1000
     assert load({**group, "SIMPUL_STORE_TIMEOUT_MS": "2000"}).store_timeout_ms == 2000
 
 
