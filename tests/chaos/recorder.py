@@ -34,6 +34,7 @@ class Recorder:
         self._clock_s = clock_s
         self._origin_s = clock_s()
         self.history: list[Event] = []
+        self.timeout_margin_s = TIMEOUT_MARGIN_S
         self._grown = asyncio.Event()
         self._awaited: Callable[[Request], bool] | None = None
         self._matched: Future[Request] = Future()
@@ -133,7 +134,7 @@ class Client:
         outcome: Outcome
         answer: dict[str, Any] = {}
         try:
-            timeout_s = _waits_s(body) + TIMEOUT_MARGIN_S
+            timeout_s = _waits_s(body) + recorder.timeout_margin_s
             reply = await self._connections[node].post(path, body, timeout_s, leaves=leaves)
             outcome, code, answer = *classify(reply), reply.body
             if loses_answer:

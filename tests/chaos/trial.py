@@ -31,6 +31,8 @@ SLOW_MOST_S = 15.0
 """How much longer."""
 JOBS_MS = (1000, 1000, 1000, 3000)
 """Leases of long pieces of work, where the nemesis does not say."""
+HARMLESS_DELAY_S_MAX = 10.0
+"""A harmless fault may delay a response for this long. A redrive makes many writes in sequence."""
 GROUP_PAUSE_FACTOR = 4.0
 """The faults of a group last many times longer than the others, so its clients work at a slower pace."""
 
@@ -77,6 +79,8 @@ def run_trial(name: str, seed: int, folder: Path, fsync_ms: float | None = None)
 
 async def _record(nemesis: Nemesis, seed: int, made: World) -> Trial:
     made.recorder = recorder = Recorder()
+    if nemesis.is_harmless:
+        recorder.timeout_margin_s = HARMLESS_DELAY_S_MAX
     rng = random.Random(f"{seed}-{nemesis.name}")
     leases_ms = nemesis.job_ms or rng.choice(JOBS_MS), nemesis.watchdog_ms
     context = RunContext(recorder, made.addresses, seed, not nemesis.loses, *leases_ms)
