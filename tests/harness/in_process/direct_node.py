@@ -33,8 +33,8 @@ from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
 from simpul_server.queue.listing.list_topics import TopicListing
 from simpul_server.queue.listing.measured_rates import Rates
 from simpul_server.store.connection.congestion import CallPriority
-from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.memory_limit import MemoryLimit
+from simpul_server.store.connection.server_monitor import ServerMonitor
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.script_call import Identity, Place, Script
 from simpul_server.store.scripts.scripts import Scripts
@@ -58,7 +58,7 @@ class DirectLink(BlockingRedis):
     is_up, may_evict, barrier = True, False, None
     incarnation = SimpleNamespace(run_id="1")
 
-    update_memory = Link.update_memory
+    update_memory = ServerMonitor.update_memory
 
     def __init__(self, port: int) -> None:
         super().__init__(port)

@@ -19,8 +19,8 @@ from simpul_server.runtime import background, system_calls
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.failure_log import FailureLog
 from simpul_server.settings.redis_url import Server
+from simpul_server.store.connection.connector import BACKOFF_FIRST_S, BACKOFF_MOST_S, Locate
 from simpul_server.store.connection.dial import DialError, Line, dial
-from simpul_server.store.connection.link import BACKOFF_FIRST_S, BACKOFF_MOST_S, Locate
 
 log = logging.getLogger("simpul.store")
 

@@ -204,7 +204,7 @@ def _grouped(url: RedisUrl, keys: Keys, settings: LinkSettings, rights: Rights) 
     settings = settings._replace(rounds_partition=group.partition)
     create_link = partial(Link, group.primary, ", ".join(url.seeds), settings, rights, server_at=url.server)
     primaries, group.link = _with_one_link(url, keys, create_link)
-    group.link.why_no_primary = group.why_no_primary
+    group.link.outage.why_no_primary = group.why_no_primary
     primaries.finder = group
     return primaries
 

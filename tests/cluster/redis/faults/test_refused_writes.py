@@ -8,7 +8,7 @@ from typing import Any, Protocol
 
 import pytest
 
-from simpul_server.store.connection.link import BACKOFF_MOST_S
+from simpul_server.store.connection.connector import BACKOFF_MOST_S
 from tests.harness.redis.redis_servers import ask
 from tests.harness.support import Answer, NodeProcess, RedisServer, wait_until
 from tests.simulator.redis.server import DeterministicValkey

@@ -399,14 +399,14 @@ async def test_a_server_that_answers_unlike_a_sentinel_names_no_primary(answer: 
 
 
 async def test_a_failover_announced_during_an_attempt_ends_the_back_off(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("simpul_server.store.connection.link.BACKOFF_FIRST_S", 3600.0)
-    monkeypatch.setattr("simpul_server.store.connection.link.BACKOFF_MOST_S", 3600.0)
+    monkeypatch.setattr("simpul_server.store.connection.connector.BACKOFF_FIRST_S", 3600.0)
+    monkeypatch.setattr("simpul_server.store.connection.connector.BACKOFF_MOST_S", 3600.0)
 
     def announce(command: list[bytes]) -> bytes | None:
         if command[0] != b"INFO":
             return None
         node.answer = lambda _: None
-        monkeypatch.setattr("simpul_server.store.connection.link.BACKOFF_FIRST_S", 0.01)
+        monkeypatch.setattr("simpul_server.store.connection.connector.BACKOFF_FIRST_S", 0.01)
         primaries.links[0].reconnect("a failover")
         return error("LOADING Redis is loading")
 
