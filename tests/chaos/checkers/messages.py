@@ -111,7 +111,7 @@ class Topic:
     lost: list[Event]
     faults: list[Event] = field(default_factory=list)
     latency_samples: list[Event] = field(default_factory=list)
-    """The successful publishes of all topics, which show how fast each node was."""
+    """All single writes that got a response, which show how fast each node was."""
     messages: dict[str, Message] = field(default_factory=dict)
     _of: dict[tuple[str, ...], list[Event]] = field(default_factory=dict)
 
@@ -167,8 +167,8 @@ class Topic:
     def _may_have_timed_out(self, consume: Event, until_ms: float) -> bool:
         """Return whether a disconnected consumer's delivery may have timed out before its node requeued it.
 
-        A requeue takes one call to Redis. So a publish that was in flight on that node at the disconnect must have
-        lasted longer than the visibility timeout.
+        A requeue takes one call to Redis. So a single write that was in flight on that node at the disconnect must
+        have lasted longer than the visibility timeout.
         """
         visibility_ms = consume.values.get("visibility_ms", float("inf"))
         if until_ms < consume.invoked_ms + visibility_ms:
@@ -203,6 +203,7 @@ class Topic:
         return sum(map(capacity, self.unobserved_consumes(until_ms))) >= self.attempts_left(one, until_ms)
 
 
+_SINGLE_WRITES = ("publish", "ack", "nack", "put", "release")
 _latest: tuple[History, int, list[Topic]] = (), 0, []
 """The cache of `_all_topics`: the last history, its length, and its topics."""
 
@@ -227,7 +228,7 @@ def _read(history: History) -> Iterator[Topic]:
     operations = ("publish", "consume", "ack", "nack", "bury", "extend", "redrive", "settings", "schedule")
     of_jobs = ("find", "cancel", "heartbeat")
     lost, faults = losses(history), select(history, NEMESIS)
-    latency_samples = select(history, "publish", outcome="ok")
+    latency_samples = [event for event in select(history, *_SINGLE_WRITES) if event.outcome != "unknown"]
     for name, events in by_target(select(history, *operations, *of_jobs)).items():
         if name.partition("/")[0] in LINKED_TOPICS:
             continue

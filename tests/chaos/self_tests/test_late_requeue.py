@@ -15,6 +15,7 @@ SLOW = replace(publish("other", (50, 400)), target="another topic")
     ("other_request", "redelivery", "violations"),
     [
         pytest.param(SLOW, consume("m", (500, 505), 2), 0, id="slower than the visibility timeout"),
+        pytest.param(replace(SLOW, operation="release"), consume("m", (500, 505), 2), 0, id="another slow write"),
         pytest.param(SLOW, consume("m", (500, 505), 3), 1, id="two attempts for one consumer"),
         pytest.param(SLOW, consume("m", (200, 205), 2), 1, id="counted before the timeout"),
         pytest.param(replace(SLOW, completed_ms=340), consume("m", (500, 505), 2), 1, id="fast enough"),
