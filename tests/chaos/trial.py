@@ -69,9 +69,12 @@ def command_for(name: str, seed: int, fsync_ms: float | None) -> str:
 
 
 def run_trial(name: str, seed: int, folder: Path, fsync_ms: float | None = None) -> Trial:
-    """Run one nemesis with one seed in an empty folder. `fsync_ms` gives a group slow disks."""
+    """Run one nemesis with one seed in an empty folder. `fsync_ms` gives a group slow disks, and its nodes
+    the default timeouts, because the short ones assume a fast disk."""
     nemesis = NEMESES[name]
-    setup = nemesis.setup if fsync_ms is None else replace(nemesis.setup, fsync="always", fsync_ms=fsync_ms)
+    setup = nemesis.setup
+    if fsync_ms is not None:
+        setup = replace(setup, fsync="always", fsync_ms=fsync_ms, has_default_timeouts=True)
     with world(folder, setup, seed) as made:
         trial = asyncio.run(_record(nemesis, seed, made))
     return replace(trial, fsync_ms=fsync_ms)
