@@ -1,7 +1,8 @@
 """Keeps one server of a replication group the primary, and makes the others its replicas.
 
 The primary is replaced if it is *lost*: the leader no longer reaches its process or its data. It is also replaced if it
-is *impaired*: it responds, but cannot serve the nodes.
+is *impaired*: it responds, but cannot serve the nodes. If another node reaches the servers better, that node becomes
+the leader instead (placement.py).
 
 The leader first commits its choice, and only then changes roles. Suppose that the old primary was only slow, and goes
 on taking writes. From the choice until a generation accepts the new primary (`State.is_promoting`), the log refuses
@@ -25,12 +26,12 @@ from simpul_server.decisions.leader.group.core.eligibility import eligible_run_i
 from simpul_server.decisions.leader.group.core.no_choice import NoChoice, OwnedByAnother, require_no_other_owner
 from simpul_server.decisions.leader.group.core.triggers import Trigger
 from simpul_server.decisions.leader.group.peers import SURVEY_S, Peers
+from simpul_server.decisions.leader.group.placement import Placement
 from simpul_server.decisions.leader.group.watch import Watch
 from simpul_server.decisions.member import Member
 from simpul_server.decisions.replicated.commands import ChoosePrimary
 from simpul_server.decisions.replicated.state import State
 from simpul_server.error_registry import DecisionUnknown, NotCommitted
-from simpul_server.raft.messages import NodeId
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.topology.group import Group
@@ -60,6 +61,7 @@ class Failover:
         """This node as a member of the Raft cluster."""
         self._group = group
         self._peers = peers
+        self._placement = Placement(member, self.watch, peers, failover_s=failover_s)
         self._failover_s = failover_s
         self._is_in_term = is_in_term
         self._impairment: tuple[Trigger, bool] | None = None
@@ -83,9 +85,11 @@ class Failover:
         if self._state.group is None:
             await self._choose_first_primary()
         elif trigger := self._why_lost():
-            await self._replace_lost_primary(trigger)
+            await self._handle_lost_primary(trigger)
         elif trigger := self._why_impaired_for_long():
             await self._replace_impaired_primary(trigger)
+        elif self._placement.is_survey_due():
+            await self._placement.step_down_if_misplaced(await self._placement.survey())
         await self.assign_roles()
         await self._publish_owner()
 
@@ -105,20 +109,35 @@ class Failover:
         contact = self.watch.contact(state.group.choice.address)
         return triggers.why_lost(contact, observed.views, state, factor * self._failover_s - early_by_s)
 
+    async def _handle_lost_primary(self, trigger: Trigger) -> None:
+        """Replaces the primary, unless a survey shows that the fault is in this node's network."""
+        if self._can_replace_without_survey(trigger):
+            await self._replace_lost_primary(trigger)
+            return
+        survey = await self._placement.survey()
+        if await self._placement.step_down_if_misplaced(survey):
+            return
+        is_still_lost = trigger is self._why_lost(early_by_s=0)
+        has_only_connection_failed = (
+            trigger in _WITHOUT_CONTACT and roles.chosen_run_id(self._state) in survey.reached_by_most
+        )
+        if is_still_lost and not has_only_connection_failed:
+            await self._replace_lost_primary(trigger)
+
+    def _can_replace_without_survey(self, trigger: Trigger) -> bool:
+        """Whether the primary is certainly gone, and a successor is at hand.
+
+        A firewall can refuse connections too. So this node must reach most servers, and none may still be linked.
+        """
+        observed = self.watch.observed
+        if trigger is Trigger.SILENT or choice.best_eligible(observed, self._state) is None:
+            return False
+        if trigger is Trigger.REFUSES:
+            reaches_most = 2 * len(observed.views) > len(observed.addresses)
+            return reaches_most and not any(view.is_linked for view in observed.views)
+        return True
+
     async def _replace_lost_primary(self, trigger: Trigger) -> None:
-        """A fault of this node's network looks like a fault of the servers. So unless the primary is certainly gone and
-        a successor is at hand, the other nodes are asked, and one that reaches more takes over."""
-        if trigger is Trigger.SILENT or choice.best_eligible(self.watch.observed, self._state) is None:
-            reached = await self._peers.survey()
-            await self.watch.refresh()
-            if trigger is not self._why_lost(early_by_s=0):
-                return
-            nodes = self._majority_that_reaches_primary(reached) if trigger in _WITHOUT_CONTACT else []
-            if self._member.id in nodes:
-                return  # only its earlier connection has failed
-            if node := nodes[0] if nodes else self._node_that_reaches_successor(reached):
-                await self._peers.hand_over(node, "it reaches more servers")
-                return
         assert self._state.group is not None  # noqa: S101 - it has lost its primary
         lost = self._state.group.choice
         try:
@@ -129,19 +148,6 @@ class Failover:
             raise NoChoice(f"the primary {lost.address} {trigger.value}, and {error}") from None
         await self._choose(successor, f"the primary {lost.address} {trigger.value}")
         self._silent_run_id = lost.run_id if trigger is Trigger.SILENT else ""
-
-    def _majority_that_reaches_primary(self, reached: dict[NodeId, list[str]]) -> list[NodeId]:
-        """The voters that reach the primary; empty unless they are a majority. `reached` has each voter's run ids."""
-        run_id = roles.chosen_run_id(self._state)
-        nodes = [node for node, run_ids in reached.items() if run_id in run_ids]
-        return nodes if 2 * len(nodes) > self._peers.voters else []
-
-    def _node_that_reaches_successor(self, reached: dict[NodeId, list[str]]) -> NodeId | None:
-        """A voter that reaches more servers than this node, among them one that may be eligible."""
-        own = reached[self._member.id]
-        unseen = eligible_run_ids(self._state) - {*own, roles.chosen_run_id(self._state)}
-        better = (node for node, run_ids in reached.items() if unseen.intersection(run_ids) and len(run_ids) > len(own))
-        return next(better, None)
 
     # Committing a choice
 
@@ -264,16 +270,14 @@ class Failover:
         return trigger if steady_s() - self._impaired_since_s >= triggers.IMPAIRED_S else None
 
     async def _replace_impaired_primary(self, trigger: Trigger) -> None:
-        reached = await self._peers.survey()
-        await self.watch.refresh()
+        survey = await self._placement.survey()
         if trigger is not self._why_impaired_for_long():
             return
         self._impaired_since_s = steady_s()
-        common = triggers.reached_by_majority(reached, self._peers.voters)
-        if successor := triggers.better_primary(trigger, self.watch.observed, self._state, common):
+        if successor := triggers.better_primary(trigger, self.watch.observed, self._state, survey.reached_by_most):
             await self._choose(successor, f"the primary {trigger.value}")
-        elif node := self._node_that_reaches_successor(reached):
-            await self._peers.hand_over(node, "it reaches more servers")
+        else:
+            await self._placement.step_down_if_misplaced(survey)
 
     # The first primary
 
