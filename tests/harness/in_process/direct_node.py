@@ -40,6 +40,7 @@ from simpul_server.store.scripts.script_call import Identity, Place, Script
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.primaries import Primaries
 from tests.harness.in_process.blocking_redis import BlockingRedis
+from tests.harness.in_process.lasting_delegation import LastingDelegation
 
 _PACKAGES = ("simpul_server.queue", "simpul_server.cache")
 _API: dict[str, Declared] = {one.path: one for package in _PACKAGES for one in operations_in(package)}
@@ -161,7 +162,7 @@ class DirectNode:
         waiting = WaitingConsumers(self.scripts, self.keys, parked_max=10)
         rates = Rates(self.scripts, self.keys, "n1", lambda: ["n1"])
         self.queues = QueueContext(self.scripts, self.keys, waiting, rates, lambda _: self.owner)
-        self.near = NearCache(entries_max=100, bytes_max=100_000, bound_ms=60_000)
+        self.near = NearCache(LastingDelegation(), entries_max=100, bytes_max=100_000, bound_ms=60_000)
         names = KeyNames(self.scripts, self.keys, self.scripts.primaries)
         self.subscriber = DirectSubscriber(BlockingRedis(link.port))
         self.subscriber.subscribe(waiting.channel, waiting.on_message)

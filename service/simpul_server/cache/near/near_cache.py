@@ -8,10 +8,15 @@ partition how long copies may be served if such messages are lost. Two races are
   asked. If a message about the key arrives meanwhile, older values are not kept.
 * Messages may be lost. Values that were read before a loss are not kept, and existing copies are compared before they
   are served.
+
+All of that holds only relative to the Redis that this node uses. A node without a *delegation* has no contact with the
+leader, and may be left with a primary that was replaced. So no copy is served beyond the delegation, neither here nor
+in a client.
 """
 
 from collections import OrderedDict
 from collections.abc import Collection, Mapping
+from typing import Protocol
 
 from msgspec import UNSET, Struct, UnsetType
 from msgspec.structs import replace
@@ -24,6 +29,12 @@ from simpul_server.runtime.histogram import LatencyHistogram
 
 LAG_SAMPLE_EVERY = 16
 """One out of this many of the node's own writes is timed until its message comes back."""
+
+
+class Delegation(Protocol):
+    """The part of the node's delegation that is used here."""
+
+    ends_at: float
 
 
 class Entry(Struct, frozen=True):
@@ -52,7 +63,8 @@ class PendingReads(Struct):
 class NearCache:
     """The near cache of one node. Keys are Redis keys, and `number` is the number of their partition."""
 
-    def __init__(self, *, entries_max: int, bytes_max: int, bound_ms: int) -> None:
+    def __init__(self, delegation: Delegation, *, entries_max: int, bytes_max: int, bound_ms: int) -> None:
+        self.delegation = delegation
         self.freshness = Freshness(bound_ms / 1000)
         self._good_until = self.freshness.good_until
         self._used = self.freshness.used
@@ -94,7 +106,7 @@ class NearCache:
             self._drop(key)
             self.misses += 1
             return None
-        if self._good_until[number] <= now and self._has_lapsed(entry, now):
+        if now > self.delegation.ends_at or (self._good_until[number] <= now and self._has_lapsed(entry, now)):
             self.lapsed += 1
             return None
         if min_version is not None and entry.version < min_version and not self.freshness.covers(number, min_version):
@@ -121,18 +133,20 @@ class NearCache:
         return max(copy.read_at, self._good_until[copy.number] - self.freshness.bound_s)
 
     def fresh_ms(self, entry: Entry, *, is_copy: bool) -> int:
-        """For how long a reader may serve this value itself: the rest of the bound, and of its lifetime.
+        """For how long a reader may serve this value itself: the rest of the bound, of its lifetime, and of this
+        node's delegation.
 
         `is_copy`: `get` has just returned it. For a value from Redis, only the time of its read counts.
         """
         latest_at = self._latest_at(entry) if is_copy else entry.read_at
-        return max(int((min(latest_at + self.freshness.bound_s, entry.expires_at) - steady_s()) * 1000), 0)
+        ends_at = min(latest_at + self.freshness.bound_s, entry.expires_at, self.delegation.ends_at)
+        return max(int((ends_at - steady_s()) * 1000), 0)
 
     def servable(self, key: bytes) -> Entry | None:
         """What `get` would return now, but without side effects. The read is not counted, and does not keep the copy
         fresh."""
         entry, now = self._entries.get(key), steady_s()
-        if entry is None or entry.expires_at <= now:
+        if entry is None or entry.expires_at <= now or now > self.delegation.ends_at:
             return None
         if self._good_until[entry.number] <= now and self._has_lapsed(entry, now):
             return None

@@ -42,6 +42,7 @@ from simpul_server.store.connection.subscriber import Subscriber
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.primaries import primaries_of
+from tests.harness.in_process.lasting_delegation import LastingDelegation
 from tests.harness.support import DEADLINE_S, RedisServer, eventually
 from tests.lua.runner import GENERATION, Runner
 from tests.server.cache.near.redis_proxy import CALLS, MESSAGES, RedisProxy
@@ -149,7 +150,7 @@ async def connected_node(
     )
     scripts = Scripts(primaries, gate, KEYS, outcome_keep_ms=60_000)
     scripts.activate(shipped(), GENERATION, elsewhere.fence.encode())
-    near = NearCache(entries_max=100, bytes_max=100_000, bound_ms=bound_ms)
+    near = NearCache(LastingDelegation(), entries_max=100, bytes_max=100_000, bound_ms=bound_ms)
     subscriber = Subscriber(primaries.subscription_server, client_name="races", timeout_s=timeout_s, on_up=lambda: None)
     subscriber.subscribe(KEYS.wake_channel, lambda _: None)
     names, readers = KeyNames(scripts, KEYS, primaries), WaitingReaders(100, lambda: None)

@@ -31,6 +31,7 @@ from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.keys import Keys
 from simpul_server.runtime import system_calls
 from simpul_server.store.scripts.script_reply import Reply
+from tests.harness.in_process.lasting_delegation import LastingDelegation
 from tests.harness.in_process.script_replies import read_reply
 
 BOUND_S = 1.0
@@ -221,7 +222,9 @@ class Life:
         self.chance = random.Random(seed)
         self.redis = redis
         self.entries_max = self.chance.choice((2, 100))
-        near = near_cache.NearCache(entries_max=self.entries_max, bytes_max=10_000, bound_ms=int(BOUND_S * 1000))
+        near = near_cache.NearCache(
+            LastingDelegation(), entries_max=self.entries_max, bytes_max=10_000, bound_ms=int(BOUND_S * 1000)
+        )
         self.clock = redis.clock
         self.near = near
         keys = Keys("life")

@@ -8,6 +8,7 @@ import pytest
 from simpul_server.cache.near import near_cache
 from simpul_server.cache.near.freshness import RequestStamp
 from simpul_server.cache.near.near_cache import Entry, NearCache, PendingReads
+from tests.harness.in_process.lasting_delegation import LastingDelegation
 
 P = 7
 """The partition of every key here."""
@@ -33,7 +34,7 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
 
 def opened(*, entries_max: int = 100, bytes_max: int = 10_000) -> NearCache:
     """Return a subscribed near cache whose partition's counter is 1."""
-    cache = NearCache(entries_max=entries_max, bytes_max=bytes_max, bound_ms=HOUR_MS)
+    cache = NearCache(LastingDelegation(), entries_max=entries_max, bytes_max=bytes_max, bound_ms=HOUR_MS)
     cache.turn_on()
     end(cache, b"", begin(cache, b""), None)
     return cache
@@ -196,7 +197,7 @@ def test_a_value_whose_life_was_extended_is_served_until_its_new_end(clock: Cloc
 
 
 def test_copies_are_served_for_the_bound_and_no_longer(clock: Clock) -> None:
-    cache = NearCache(entries_max=10, bytes_max=100, bound_ms=1_000)
+    cache = NearCache(LastingDelegation(), entries_max=10, bytes_max=100, bound_ms=1_000)
     cache.turn_on()
     read(cache, b"k")
     clock.now += 0.999
@@ -207,7 +208,7 @@ def test_copies_are_served_for_the_bound_and_no_longer(clock: Clock) -> None:
 
 
 def test_each_read_of_a_copy_counts_once(clock: Clock) -> None:
-    cache = NearCache(entries_max=10, bytes_max=100, bound_ms=1_000)
+    cache = NearCache(LastingDelegation(), entries_max=10, bytes_max=100, bound_ms=1_000)
     cache.turn_on()
     read(cache, b"ended", expires_at=clock.now)
     read(cache, b"k")
@@ -302,7 +303,7 @@ def test_reply_that_includes_a_concurrently_notified_write_is_kept() -> None:
 
 
 def test_fresh_copy_is_served_while_invalidations_of_other_keys_are_in_flight(clock: Clock) -> None:
-    cache = NearCache(entries_max=10, bytes_max=100, bound_ms=1_000)
+    cache = NearCache(LastingDelegation(), entries_max=10, bytes_max=100, bound_ms=1_000)
     cache.turn_on()
     read(cache, b"first")
     clock.now += 2
@@ -321,7 +322,7 @@ def test_fresh_copy_is_served_while_invalidations_of_other_keys_are_in_flight(cl
 
 
 def test_a_copy_that_redis_confirms_is_used_and_good_for_the_bound_again(clock: Clock) -> None:
-    cache = NearCache(entries_max=2, bytes_max=100, bound_ms=1_000)
+    cache = NearCache(LastingDelegation(), entries_max=2, bytes_max=100, bound_ms=1_000)
     cache.turn_on()
     read(cache, b"a")
     read(cache, b"b")
@@ -430,7 +431,7 @@ def test_without_a_subscription_nothing_is_served() -> None:
 
 
 def test_value_read_before_the_subscription_is_served_after_revalidation() -> None:
-    cache = NearCache(entries_max=10, bytes_max=100, bound_ms=HOUR_MS)
+    cache = NearCache(LastingDelegation(), entries_max=10, bytes_max=100, bound_ms=HOUR_MS)
     read(cache, b"old", 1)
     read(cache, b"latest", 2)
     cache.turn_on()

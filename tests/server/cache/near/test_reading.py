@@ -13,6 +13,7 @@ from simpul_server.runtime.clock import steady_s
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
 from tests.harness.in_process.direct_node import DirectNode
+from tests.harness.in_process.lasting_delegation import LastingDelegation
 from tests.harness.in_process.script_replies import read_reply
 
 BOUND_S = 60.0
@@ -95,7 +96,9 @@ class _LastMillisecond:
 async def test_no_copy_outlives_its_value(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(near_cache, "steady_s", lambda: 1_000.0)
     redis, partition = _LastMillisecond(), Keys("test").partitions[7]
-    reader = Reader(cast(Scripts, redis), NearCache(entries_max=9, bytes_max=99, bound_ms=9), lambda _: None)
+    reader = Reader(
+        cast(Scripts, redis), NearCache(LastingDelegation(), entries_max=9, bytes_max=99, bound_ms=9), lambda _: None
+    )
     for redis.left_ms, ends_at in ((0, 1_000.0), (500, 1_000.5), (-1, float("inf"))):
         (read,) = await reader.read(partition, [b"k"])
         _, filled = await reader.read_or_fill(partition, b"k", fill_ms=5)
