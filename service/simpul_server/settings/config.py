@@ -19,6 +19,7 @@ from simpul_server.settings.definitions import SETTINGS, Setting, Settings
 
 PEER_PORT_OFFSET = 10_000
 SECRETS_MAX = 2
+_STORE_TIMEOUT = next(setting for setting in SETTINGS if setting.field == "store_timeout_ms")
 _GROUP_STORE_TIMEOUT_MS = 2500
 """Outlasts a stall of 2 s, for which a group keeps its primary. Clients wait 3 s for a node's response."""
 
@@ -53,6 +54,12 @@ class Config(Settings):
     @property
     def in_sync_minimum(self) -> int | None:
         return int(self.in_sync_min) if self.in_sync_min else None
+
+    @property
+    def disk_timeout_ms(self) -> int:
+        """The timeout of a call to a Redis that fsyncs each write. By default it outlasts a disk's stall of 2 s."""
+        is_default = str(self.store_timeout_ms) == _STORE_TIMEOUT.default
+        return _GROUP_STORE_TIMEOUT_MS if is_default else self.store_timeout_ms
 
     @property
     def founders(self) -> tuple[str, ...]:

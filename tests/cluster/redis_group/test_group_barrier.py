@@ -198,6 +198,12 @@ async def test_idle_primary_that_is_cut_off_passes_no_read(servers, monkeypatch)
     primary, promoted, _ = servers
     async with caller_of(servers) as caller:
         await until_reads_are_free(caller, primary)
+
+        def is_idle() -> bool:
+            info = primary.info()
+            return info["slave0"]["offset"] == info["slave1"]["offset"] == info["master_repl_offset"]
+
+        await eventually(is_idle, "the replicas to confirm the whole stream")
         promoted.pause()  # the primary still lists it, with an offset that covers every write
         monkeypatch.setattr(barrier, "PATIENCE_S", 0.5)
         with pytest.raises(OutcomeUnknown):

@@ -13,6 +13,9 @@ window grows only as far as is needed to keep it busy during a network round tri
 The round trip counts as part of the latency, so a Redis that is more than LONG_ROUND_S away looks fully loaded. That is
 deliberate, and so is the small window after an idle period. A simulation tried subtracting the round trip, and keeping
 an idle window at CALLS_NEARBY_MAX. Those variants starved some nodes, and turned clean refusals into unknown outcomes.
+
+A Redis that waits for its disk is the exception, because more concurrent calls do add throughput there: they share an
+fsync. The window then accepts longer rounds, and grows with their length. command_load.py recognizes that case.
 """
 
 from enum import IntEnum
@@ -29,6 +32,10 @@ Even a Redis that slows to 50 calls a second completes twice this many calls wit
 """
 CALLS_PER_S = 20_000
 """The call rate that the largest window allows if the round trip is long."""
+DISK_ROUND_S_MAX = 0.8
+"""Replaces ROUND_S_MAX while Redis waits for its disk."""
+DISK_CALLS_PER_S = 5_000
+"""The call rate that the largest window allows while Redis waits for its disk."""
 USED_S = 1.0
 """A window that was not needed for this many seconds shrinks, because the current speed of Redis is then unknown."""
 _UNKNOWN = float("inf")
@@ -68,7 +75,7 @@ class CongestionWindow:
         """Whether Redis was fully loaded in the last round."""
         return self._per_s < _UNKNOWN
 
-    def measured(self, calls: int, took_s: float, now_s: float) -> None:
+    def measured(self, calls: int, took_s: float, now_s: float, *, waits_for_disk: bool = False) -> None:
         """Adapt the window at the end of a round, in which Redis completed `calls` calls."""
         has_used_half = 2 * calls >= self._size
         was_long = took_s > LONG_ROUND_S
@@ -79,17 +86,27 @@ class CongestionWindow:
             return
         per_s = calls / max(took_s, 0.001)
         self._per_s = per_s if was_long else _UNKNOWN
-        size, self._used = self._size, max(self._used, calls)
+        size: float = self._size
+        self._used = max(self._used, calls)
         if is_use_outdated:
             # An earlier measurement may no longer be valid.
             size, self._used, self._used_until_s = min(size, 2 * self._used), calls, now_s + USED_S
         elif has_used_half:
             size *= 2
         size_max = max(CALLS_NEARBY_MAX, CALLS_PER_S * self.round_trip_s)
-        size = max(CALLS_MIN, int(min(size, size_max, per_s * ROUND_S_MAX)))
+        if waits_for_disk:
+            size = min(size, max(size_max, DISK_CALLS_PER_S * took_s), self._disk_limit(per_s, took_s))
+        else:
+            size = min(size, size_max, per_s * ROUND_S_MAX)
+        size = max(CALLS_MIN, int(size))
         if size != self._size:
             self._size = size
             self.room = self._room()
+
+    def _disk_limit(self, per_s: float, took_s: float) -> float:
+        """Only a long round shrinks the window. A short one with few calls has a low rate because of its fsync."""
+        limit = per_s * DISK_ROUND_S_MAX
+        return limit if took_s > DISK_ROUND_S_MAX / 2 else max(limit, self._size)
 
     def capacity_in(self, seconds: float) -> float:
         """How many calls Redis completes in this time if it is fully loaded. Otherwise there is no limit."""

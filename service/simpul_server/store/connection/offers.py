@@ -103,6 +103,10 @@ class Offers:
         return UNKNOWN
 
     @property
+    def may_fsync_each_write(self) -> bool:
+        return self.appendonly == "yes" and self.appendfsync in ("always", UNKNOWN)
+
+    @property
     def can_fsync(self) -> bool:
         """Whether a node can wait until a write is on the disk."""
         return self.allows("WAITAOF") and self.appendonly == "yes"
