@@ -84,7 +84,8 @@ async def readyz(
     found = await health.check()
     if found.store is not None and (found.is_useless or found.is_stranded):
         raise found.store.with_traceback(None)
-    if not subscriber.is_up:
+    # A full Redis refuses every node's subscription. Without one, a node polls, and can still drain the queues.
+    if not (subscriber.is_up or subscriber.is_refused_for_memory):
         raise StoreUnavailable(address=primaries.address, reason="the subscription is not up yet")
     parts = {"locks": found.locks, "queues": found.storing, "caches": found.storing or found.caches}
     refusal = parts.get(request.part)

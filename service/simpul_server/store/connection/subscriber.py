@@ -129,6 +129,8 @@ class Subscriber(background.Daemon, work="redis subscriber"):
         self._transport: asyncio.Transport
         """The transport of the connection, while `is_up`."""
         self.is_up = False
+        self.is_refused_for_memory = False
+        """Whether the last attempt failed because Redis is above `maxmemory`, where Redis 8.8 refuses SUBSCRIBE."""
         self.last_contact_s = -inf
         """When the server last responded, on the steady clock. It is updated with each ping."""
 
@@ -178,8 +180,10 @@ class Subscriber(background.Daemon, work="redis subscriber"):
                 backoff_s = BACKOFF_FIRST_S
                 log.warning("subscription at %s lost: %s", self._address, reason)
             except (DialError, SimpulError, TimeoutError, OSError) as error:
+                reason = str(error)
                 self._failures.failed(error, self._part)
                 backoff_s = min(backoff_s * 2, BACKOFF_MOST_S)
+            self.is_refused_for_memory = reason.startswith("OOM ")
             await asyncio.sleep(backoff_s * system_calls.rng.uniform(0.5, 1.0))
 
     async def _run_connection(self) -> str:

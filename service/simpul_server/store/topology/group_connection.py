@@ -41,6 +41,12 @@ _ROLE_PROBES = {
 }
 """The commands that a failover needs, each with a call that changes nothing."""
 _TRANSIENT_ERRORS = ("BUSY", "LOADING")
+_ALLOW_COMMANDS = "Allow what docs/reference/redis-user.md lists for a group"
+_PUBLISH_OWNER = """
+redis.pcall("PERSIST", KEYS[1])
+return redis.pcall("MSET", KEYS[1], ARGV[1], KEYS[2], ARGV[2])
+"""
+"""Redis checks `maxmemory` only until a script's first write. PERSIST counts as one, and needs no memory."""
 
 Command = tuple[Any, ...]
 
@@ -130,7 +136,7 @@ class ServerConnection:
             raise DialError(refusal)
         if str(reply).startswith("MASTERDOWN"):
             raise CommandRefused(f"{refusal}. Set replica-serve-stale-data yes, so that its data can be compared")
-        raise CommandRefused(f"{refusal}. Allow what docs/reference/redis-user.md lists for a group")
+        raise CommandRefused(f"{refusal}. {_ALLOW_COMMANDS}")
 
 
 class RoleConnection(ServerConnection):
@@ -206,14 +212,21 @@ class RoleConnection(ServerConnection):
         """Makes the server replicate `address`, which can erase its data. An empty address makes it a primary."""
         await self._call("REPLICAOF", *(split(address) if address else ("NO", "ONE")))
 
-    async def publish_owner(self, in_sync: str) -> bool:
-        """Writes this cluster's id and these run ids into a primary. Returns False while that refuses all writes."""
-        write = self._in_database_0(("MSET", GROUP_OWNER, self._cluster_id, GROUP_IN_SYNC, in_sync))
-        replies = await self._send(*write)
-        if any(str(reply).startswith(("NOREPLICAS", "OOM", "MISCONF", "READONLY")) for reply in replies):
-            return False
-        self._reply_in_database_0("MSET", replies)
-        return True
+    async def publish_owner(self, in_sync: str) -> str:
+        """Writes this cluster's id and these run ids into a primary, also above `maxmemory`.
+
+        Returns the server's refusal and what to do about it; empty if it has accepted the write.
+        """
+        write = ("EVAL", _PUBLISH_OWNER, 2, GROUP_OWNER, GROUP_IN_SYNC, self._cluster_id, in_sync)
+        replies = await self._send(*self._in_database_0(write))
+        error = next((str(reply) for reply in replies if isinstance(reply, hiredis.ReplyError)), "")
+        if not error:
+            return ""
+        remedy = _ALLOW_COMMANDS if is_lack_of_rights(error) else "Remove that cause"
+        return (
+            f"{self._server.address} refuses to store the list of servers in sync ({error.rstrip('. ')}). "
+            f"{remedy}, because readiness probes read that list"
+        )
 
 
 def _without_interface(address: str) -> str:

@@ -69,9 +69,9 @@ async def test_leader_that_is_deposed_while_it_connects_leaves_its_successor_con
 async def test_cluster_in_another_database_sees_the_owner_and_closes_no_connection(group):
     with connection_of(group, database=3) as ours, connection_of(group, "theirs", database=5) as theirs:
         await ours.take_control(still_leads, tuple)
-        assert not await ours.publish_owner("")
+        assert "READONLY" in await ours.publish_owner("")
         await ours.replicate("")
-        assert await ours.publish_owner("a-run-id")
+        assert await ours.publish_owner("a-run-id") == ""
         await theirs.take_control(still_leads, tuple)
         assert (theirs.other_clusters, (await theirs.view()).owner) == ({"ours"}, "ours")
         assert (await ours.view()).published_in_sync == "a-run-id"

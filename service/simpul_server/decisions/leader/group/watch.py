@@ -6,13 +6,14 @@ A server that hangs must not delay the others. So each request runs in the backg
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Collection, Coroutine
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from math import inf
 from typing import Any
 
 from simpul_server.decisions.leader.group.core.observation import Observation
 from simpul_server.decisions.leader.group.core.roles import RoleChange
 from simpul_server.decisions.leader.group.core.triggers import Contact
+from simpul_server.decisions.leader.group.lasting_refusal import LastingRefusal
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.durability.replica_probe import is_caused_by
@@ -43,7 +44,7 @@ class _Server:
     silent_since_s: float = inf
     """When the oldest request without a response was sent."""
     error: Exception | None = None
-    refusal_to_publish: str = ""
+    refusal_to_publish: LastingRefusal = field(default_factory=LastingRefusal)
 
 
 class Watch:
@@ -92,7 +93,7 @@ class Watch:
     def refusals(self) -> tuple[str, ...]:
         """About each server that responds, but refuses a command."""
         errors = (str(server.error) for server in self._servers.values() if isinstance(server.error, CommandRefused))
-        return (*errors, *filter(None, (server.refusal_to_publish for server in self._servers.values())))
+        return (*errors, *filter(None, (server.refusal_to_publish.text for server in self._servers.values())))
 
     @property
     def other_clusters(self) -> set[str]:
@@ -170,11 +171,7 @@ async def _change_role(connection: RoleConnection, follows: str) -> ServerView:
 
 
 async def _publish(server: _Server, connection: RoleConnection, in_sync: str) -> ServerView:
-    try:
-        await connection.publish_owner(in_sync)
-        server.refusal_to_publish = ""
-    except CommandRefused as error:
-        server.refusal_to_publish = str(error)
+    server.refusal_to_publish.record(await connection.publish_owner(in_sync))
     return await connection.view()
 
 
