@@ -1,7 +1,8 @@
 """A node of `simpul up`: `simpul node`, with the packed script set on its standard input.
 
-`simpul up` builds the scripts once for all its nodes, while they import their modules. After a clean restart of
-Redis, the arguments are the run ids of the stopped and of the started process.
+`simpul up` builds the scripts once for all its nodes, while they import their modules. If it has started Redis,
+the first argument is the run id of the process that has the data. The second is that of its predecessor after a clean
+stop, and otherwise empty.
 """
 
 import sys
@@ -9,6 +10,7 @@ from importlib import import_module
 
 from simpul_server.cli.startup import node
 from simpul_server.decisions.generations import clean_restart
+from simpul_server.decisions.leader.group import only_copy
 from simpul_server.runtime.garbage_collection import permanent_objects
 from simpul_server.store.lua_build import bundle
 
@@ -16,6 +18,9 @@ if __name__ == "__main__":
     with permanent_objects():
         import_module("simpul_server.node")
     bundle.use_prebuilt(sys.stdin.buffer.read())
-    if run_ids := sys.argv[1:]:
-        clean_restart.declare(*run_ids)
+    if sys.argv[1:]:
+        started_run_id, stopped_run_id = sys.argv[1:]
+        only_copy.declare(started_run_id)
+        if stopped_run_id:
+            clean_restart.declare(stopped_run_id, started_run_id)
     node(args=[])

@@ -64,14 +64,6 @@ class LocalGroup:
             await self._start_server(folder, ended.port)
             log.info("Redis at %s is running again", ended.address)
 
-    async def only_copy(self) -> ServerView | None:
-        """The server of the usual folder, as long as there is no primary, and the other servers are empty."""
-        views = await self._survey()
-        if len(views) < len(self._folders) or any(view.is_primary for view in views.values()):
-            return None
-        kept = views.pop(self._copies.usual)
-        return None if any(view.has_keys for view in views.values()) else kept
-
     async def watch_primary(self, on_in_sync: Callable[[LocalRedis], None]) -> None:
         """Calls `on_in_sync` with the primary once all replicas are in sync, and again after each change."""
         reported = None

@@ -49,8 +49,8 @@ class LocalRedis:
         self.password = password
         self.url = f"redis://{f':{password}@' if password else ''}{HOST}:{port}/0"
         self.run_id = ""
-        self.clean_restart: tuple[str, str] | None = None
-        """The run ids of the previous process and of this one, if the previous one stopped with everything saved."""
+        self.cleanly_stopped_run_id = ""
+        """The run id of the previous process, if that stopped with everything saved."""
         self.has_saved_everything = False
         """Whether it was stopped, and all its data is in its files."""
 
@@ -104,8 +104,7 @@ async def start(
         except _Unreadable as error:
             reasons.append(f"\n    {program}: {error}")
             continue
-        if stopped_run_id:
-            redis.clean_restart = (stopped_run_id, redis.run_id)
+        redis.cleanly_stopped_run_id = stopped_run_id or ""
         return redis
     raise LocalRedisError(
         f"no installed server can read the data in {folder}, which is left as it is. It needs "

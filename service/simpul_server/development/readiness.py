@@ -7,7 +7,6 @@ every node has responded to. So it only counts time in which the nodes were runn
 import asyncio
 import json
 import logging
-from collections.abc import Awaitable, Callable
 from contextlib import closing
 from time import monotonic
 from typing import Any
@@ -16,7 +15,6 @@ from weakref import WeakSet
 from simpul_server.decisions.generations.layout_2 import MIGRATION_NOTICE
 from simpul_server.error_registry import ClusterForeign, NoDelegation, StoreLoading, StoreRefused
 from simpul_server.store.lua_build.lua_header import SYNTAX_ERROR
-from simpul_server.store.topology.group_view import ServerView
 
 log = logging.getLogger("simpul.up")
 
@@ -27,8 +25,6 @@ _PROBE_EVERY_S = 0.05
 _ACTIVATION_WAIT_S = 10.0
 _FIX = "Fix the script, and start again."
 _OK = 200
-_ASKS_FOR_ORDER = "--accept-loss"
-"""A leader that cannot choose the primary of a group names this option."""
 _NOT_OURS = (
     "waiting %g s for an operator: this Redis holds the data of the cluster %s. If that one is permanently lost, "
     "take its data over: simpul adopt %s --quarantine-ms N --url %s"
@@ -39,13 +35,7 @@ class NotReady(Exception):
     """The nodes are running, and waiting does not make them ready. The message has the reason of each."""
 
 
-OnlyCopy = Callable[[], Awaitable[ServerView | None]]
-"""Returns the server that has all data of a replication group, while that group has no primary."""
-
-
-async def wait_until_ready(
-    urls: list[str], *, owns_redis: bool, root_key: str = "", only_copy: OnlyCopy | None = None
-) -> None:
+async def wait_until_ready(urls: list[str], *, owns_redis: bool, root_key: str = "") -> None:
     """Waits until all nodes are ready, and regularly logs what it is waiting for. Raises NotReady.
 
     With `owns_redis`, data of another cluster in that Redis is taken over. That cluster used the same folder before,
@@ -60,8 +50,6 @@ async def wait_until_ready(
             is_starting = await asyncio.gather(*map(start.probe, list(start.reasons)))
             if not start.reasons:
                 return
-            if only_copy is not None and not any(is_starting):
-                await start.name_primary(only_copy)
             probes_left -= not any(is_starting)
             if probes_left <= 0:
                 late = "".join(f"\n    {url}: {reason}" for url, reason in start.reasons.items())
@@ -126,25 +114,6 @@ class _Start:
         elif body.get("code") == StoreRefused.code:
             await _check_syntax(url)
         return status == 0 or body.get("code") == StoreLoading.code or MIGRATION_NOTICE in reason
-
-    async def name_primary(self, only_copy: OnlyCopy) -> None:
-        """Orders the leader to use the only copy of the data.
-
-        Its log may name the servers of the last run, and it cannot know that the best of their copies was kept. The
-        next probe repeats an order that is refused, as before an election or an adoption.
-        """
-        url, server = next(iter(self.reasons)), await only_copy()
-        # If all servers are empty, the leader may be about to choose another one, and to accept writes there.
-        if server is None or not (server.has_keys or await self._is_leader_blocked(url)):
-            return
-        order = {"address": server.address, "accept_loss": True}
-        status, body = await _request(url, "/cluster/fail-over", order, self._root_key)
-        if status != _OK:
-            log.debug("%s is not the primary yet: %s", server.address, body.get("detail", status))
-
-    async def _is_leader_blocked(self, url: str) -> bool:
-        _, cluster = await _request(url, "/cluster", None, self._root_key)
-        return _ASKS_FOR_ORDER in str(cluster.get("wrong"))
 
     async def _on_foreign_data(self, url: str, cluster_id: str) -> None:
         if cluster_id in self._former_clusters:

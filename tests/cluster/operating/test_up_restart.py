@@ -80,7 +80,7 @@ async def run_redis(folder: Path, command: str = "INCR count") -> bool:
     with redis.Redis.from_url(server.url) as client:
         client.execute_command(*command.split())
     await server.stop()
-    return server.clean_restart is not None
+    return bool(server.cleanly_stopped_run_id)
 
 
 @pytest.mark.parametrize("pattern", ["*.aof", "clean-stop"])

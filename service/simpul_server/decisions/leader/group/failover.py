@@ -25,6 +25,7 @@ from simpul_server.decisions.leader.group.core import choice, roles, triggers
 from simpul_server.decisions.leader.group.core.eligibility import eligible_run_ids, has_own_data
 from simpul_server.decisions.leader.group.core.no_choice import NoChoice, OwnedByAnother, require_no_other_owner
 from simpul_server.decisions.leader.group.core.triggers import Trigger
+from simpul_server.decisions.leader.group.only_copy import command_for_only_copy
 from simpul_server.decisions.leader.group.peers import SURVEY_S, Peers
 from simpul_server.decisions.leader.group.placement import Placement
 from simpul_server.decisions.leader.group.watch import Watch
@@ -82,6 +83,18 @@ class Failover:
             await self._peers.hand_over(voter, "most nodes have other servers in REDIS_URL than this one")
             raise NoChoice("the leader's REDIS_URL names other servers than that of most nodes. Correct it")
         await self.watch.refresh()
+        try:
+            await self._choose_if_needed()
+        except NoChoice:
+            if (command := command_for_only_copy(self.watch.observed, self._state)) is None:
+                raise
+            if self._state.group is None:
+                self.require_sole_control()
+            await self.commit(command, "`simpul up` has started it with the only copy of the data")
+        await self.assign_roles()
+        await self._publish_owner()
+
+    async def _choose_if_needed(self) -> None:
         if self._state.group is None:
             await self._choose_first_primary()
         elif trigger := self._why_lost():
@@ -90,8 +103,6 @@ class Failover:
             await self._replace_impaired_primary(trigger)
         elif self._placement.is_survey_due():
             await self._placement.step_down_if_misplaced(await self._placement.survey())
-        await self.assign_roles()
-        await self._publish_owner()
 
     # A lost primary
 
