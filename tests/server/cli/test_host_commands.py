@@ -61,6 +61,25 @@ def test_stop_leaves_the_node_running_if_a_voter_fails_while_redis_stops(monkeyp
     assert commands == [("systemctl", "stop", "simpul-sentinel", "simpul-redis")]
 
 
+@pytest.mark.parametrize("last_rewrite", ["ok", "err"])
+def test_start_outlasts_its_time_limit_only_for_a_healthy_rewrite(
+    monkeypatch: pytest.MonkeyPatch, last_rewrite: str
+) -> None:
+    in_progress = ["1", "1", "0"]
+
+    def redis_info() -> dict[str, str]:
+        return {"aof_rewrite_in_progress": in_progress.pop(0), "aof_last_bgrewrite_status": last_rewrite}
+
+    monkeypatch.setattr(machine, "POLL_EVERY_S", 0)
+    monkeypatch.setattr(machine.Machine, "is_in_group", True)
+    monkeypatch.setattr(downtime, "run", lambda *_: "")
+    monkeypatch.setattr(downtime, "redis_info", redis_info)
+    monkeypatch.setattr(downtime, "_own_redis_obstacle", lambda _: "its Redis is syncing" if in_progress else "")
+    monkeypatch.setattr(safety, "node_obstacle", lambda _: "")
+    with nullcontext() if last_rewrite == "ok" else pytest.raises(Failure, match="its Redis is syncing"):
+        downtime.start(MACHINE, 0.001)
+
+
 @pytest.mark.parametrize("force", [False, True])
 def test_rollback_to_a_release_that_cannot_read_the_data_is_refused_before_the_node_stops(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, force: bool

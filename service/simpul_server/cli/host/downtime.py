@@ -2,6 +2,7 @@
 
 import uuid
 from collections.abc import Callable
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
@@ -14,6 +15,7 @@ from simpul_server.cli.host.redis_setup import SERVICE
 from simpul_server.cli.host.safety import query
 
 _REPLICAS_SETTLE_S = 10.0
+_REWRITE_MAX_S = 3_600.0
 
 
 def stop(machine: Machine, wait_s: float) -> None:
@@ -43,9 +45,26 @@ def stop(machine: Machine, wait_s: float) -> None:
 def start(machine: Machine, wait_s: float) -> None:
     restore.require_no_mark()
     run("systemctl", "start", *machine.redis_units, "simpul")
-    if obstacle := wait_for(lambda: safety.node_obstacle(machine) or _own_redis_obstacle(machine), wait_s):
+
+    def wait_until_back() -> str:
+        return wait_for(lambda: safety.node_obstacle(machine) or _own_redis_obstacle(machine), wait_s)
+
+    obstacle = wait_until_back()
+    if obstacle and wait_s and machine.is_in_group and _is_rewriting():
+        click.echo("Waiting until Redis has written its append-only file")
+        wait_for(lambda: "it is rewriting" if _is_rewriting() else "", _REWRITE_MAX_S)
+        obstacle = wait_until_back()
+    if obstacle:
         raise Failure(f"{machine.name} is started, but not back yet: {obstacle}. See journalctl -u 'simpul*'")
     click.echo(f"{machine.name} is back in the cluster.")
+
+
+def _is_rewriting() -> bool:
+    """A restarted server gets a full copy, and is in sync only after the rewrite, whose time grows with the data."""
+    with suppress(Failure):
+        info = redis_info()
+        return info["aof_rewrite_in_progress"] == "1" and info["aof_last_bgrewrite_status"] == "ok"
+    return False
 
 
 def _primary(url: str) -> tuple[str, dict[str, Any]]:
