@@ -14,6 +14,7 @@ from simpul_server.development.redis_copies import RedisCopies
 from simpul_server.keys import Keys
 from simpul_server.runtime import child_process
 from simpul_server.settings import redis_url
+from simpul_server.store.replication_buffers import buffer_settings
 from simpul_server.store.topology.group_connection import survey_group
 from simpul_server.store.topology.group_view import START_OPTION, Progress, ServerView
 
@@ -24,7 +25,8 @@ RESTART_AFTER_S = 2.0
 _SYNCING_POLL_S = 0.2
 _IN_SYNC_POLL_S = 2.0
 _SURVEY_TIMEOUT_S = 10.0
-_OPTIONS = (*START_OPTION.split(), "--repl-diskless-sync-delay", "0")
+_SETTINGS = {"repl-diskless-sync-delay": "0", **buffer_settings(maxmemory=0)}
+_OPTIONS = " ".join([START_OPTION, *(f"--{name} {value}" for name, value in _SETTINGS.items())]).split()
 
 
 class LocalGroup:

@@ -93,6 +93,10 @@ class RedisUrl:
             return server._replace(shared_tls_name=host)
         return server
 
+    def server_with_login(self, address: str, credentials: Credentials) -> Server:
+        """A Redis server with another login, which need not be allowed to select a database."""
+        return self._at(address, credentials, tuple(pair for pair in self.options if pair[0] != "db"))
+
     def sentinel(self, address: str) -> Server:
         """A sentinel. It has its own users, and no databases."""
         options = tuple(pair for pair in self.options if pair[0] != "db")

@@ -5,10 +5,14 @@ from contextlib import closing
 from typing import Any, NamedTuple
 
 import hiredis
+from redis.exceptions import AuthenticationError, ResponseError
 
+from simpul_server.error_registry import StoreRightsMissing
 from simpul_server.keys import GROUP_IN_SYNC, GROUP_OWNER, Keys
-from simpul_server.settings.redis_url import RedisUrl
+from simpul_server.settings.redis_url import Credentials, RedisUrl
+from simpul_server.store.connection.dial import DialError, dial
 from simpul_server.store.connection.error_replies import is_lack_of_rights
+from simpul_server.store.connection.incarnation import fields_of
 from simpul_server.store.connection.offers import Offers, ask_offers
 from simpul_server.store.connection.redis_permissions import Rights
 from simpul_server.store.durability.replication import replication_of
@@ -29,6 +33,14 @@ class Announcement(NamedTuple):
     port: int
 
 
+class LinkSettings(NamedTuple):
+    """How a server connects to its primary."""
+
+    login: Credentials
+    """`masteruser` and `masterauth`."""
+    is_tls: bool
+
+
 class CheckedServer(NamedTuple):
     view: ServerView
     offers: Offers
@@ -37,6 +49,11 @@ class CheckedServer(NamedTuple):
     """The addresses that its connected replicas announce."""
     announcement: Announcement | None = None
     """None if it refuses CONFIG GET."""
+    link: LinkSettings | None = None
+    """None if it refuses CONFIG GET."""
+    maxmemory: int = 0
+    backlog_size: int | None = None
+    """None if INFO does not show it."""
 
 
 async def check_server(url: RedisUrl, address: str, keys: Keys, timeout_s: float) -> CheckedServer:
@@ -45,6 +62,21 @@ async def check_server(url: RedisUrl, address: str, keys: Keys, timeout_s: float
         await connection.open(_CLIENT_NAME, timeout_s)
         async with asyncio.timeout(timeout_s):
             return await connection.check(Rights(keys, of_redis_cluster=False), is_tls=url.is_tls)
+
+
+async def refuses_replica(url: RedisUrl, address: str, login: Credentials, timeout_s: float) -> bool:
+    """Whether this server refuses the first steps of a replica with this login. Raises the other errors of `dial`."""
+    server = url.server_with_login(address, login)
+    try:
+        with closing(await dial(server, client_name=_CLIENT_NAME, timeout_s=timeout_s)) as line:
+            await line.execute("REPLCONF")  # without arguments, it changes nothing
+    except StoreRightsMissing:
+        return True
+    except DialError as error:
+        if isinstance(error.__cause__, AuthenticationError | ResponseError):
+            return True
+        raise
+    return False
 
 
 class _CheckConnection(ServerConnection):
@@ -61,7 +93,16 @@ class _CheckConnection(ServerConnection):
         offers = await ask_offers(self._send_as_to_primary, info, untested)
         replication = replication_of(info)
         replicas = tuple(replication.copied) if replication else ()
-        return CheckedServer(view, offers, replicas, await self._announcement(is_tls=is_tls))
+        fields = fields_of(info)
+        return CheckedServer(
+            view,
+            offers,
+            replicas,
+            await self._announcement(is_tls=is_tls),
+            await self._link_settings(),
+            maxmemory=int(fields.get("maxmemory") or 0),
+            backlog_size=int(fields["repl_backlog_size"]) if "repl_backlog_size" in fields else None,
+        )
 
     async def _check_owner_write(self) -> None:
         replies = await self._send(*self._in_database_0(_TRY_OWNER_WRITE))
@@ -80,3 +121,13 @@ class _CheckConnection(ServerConnection):
             return None
         host, announced_port, own_port = ((value or b"").decode(errors="replace") for _, value in replies)
         return Announcement(host, int(announced_port) or int(own_port))
+
+    async def _link_settings(self) -> LinkSettings | None:
+        """A server that was built without TLS has no setting for it."""
+        names = ("masteruser", "masterauth", "tls-replication")
+        replies = await self._send(*(("CONFIG", "GET", name) for name in names))
+        if not all(isinstance(reply, list) for reply in replies) or not replies[1]:
+            return None
+        user, password, tls = (b"".join(filter(None, reply[1:])).decode(errors="replace") for reply in replies)
+        # Redis does not log in without a password.
+        return LinkSettings(Credentials(user if password else "", password), is_tls=tls == "yes")

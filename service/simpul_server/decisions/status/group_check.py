@@ -10,6 +10,7 @@ from simpul_server.decisions.leader.group.core.choice import next_primary
 from simpul_server.decisions.leader.group.core.no_choice import NoChoice
 from simpul_server.decisions.leader.group.core.observation import Observation
 from simpul_server.decisions.replicated.state import State
+from simpul_server.decisions.status.replication_check import backlog_warnings, link_fault, untested_links
 from simpul_server.error_registry import StoreLoading
 from simpul_server.keys import Keys
 from simpul_server.runtime.host_lookup import is_ip_address
@@ -17,7 +18,7 @@ from simpul_server.settings.redis_url import RedisUrl, join, split
 from simpul_server.store.check import Check, Finding, Report
 from simpul_server.store.connection.offers import Offers, Risk
 from simpul_server.store.group_check import CheckedServer, check_server
-from simpul_server.store.topology.group_connection import CONNECTION_ERRORS
+from simpul_server.store.topology.group_connection import CONNECTION_ERRORS, describe_error
 from simpul_server.store.topology.group_view import LINK_ADVICE, START_OPTION, ServerView, is_receiving_copy
 
 _ANNOUNCE = (
@@ -53,7 +54,7 @@ class GroupCheck:
         views = [server.view for server in servers.values()]
         primary = _acting_primary(views)
         findings = [
-            result if isinstance(result, Finding) else await self._finding(result, primary)
+            result if isinstance(result, Finding) else await self._finding(result, primary, servers)
             for result in results.values()
         ]
         if not any(finding.fault for finding in findings) and (fault := self._fault_of_group(views)):
@@ -61,8 +62,12 @@ class GroupCheck:
         return Report(
             findings,
             roles={view.address: _role_of(view) for view in views},
-            warnings=[*_role_warnings(views, primary), *_address_warnings(servers, addresses)],
-            notes=list(_untested(servers, primary)),
+            warnings=[
+                *_role_warnings(views, primary),
+                *_address_warnings(servers, addresses),
+                *backlog_warnings(servers),
+            ],
+            notes=[*_untested(servers, primary), *untested_links(servers)],
         )
 
     async def _check(self, address: str) -> CheckedServer | Finding:
@@ -72,9 +77,15 @@ class GroupCheck:
             return self._of_primary.failed(address, error)
         return self._of_primary.failed(address, StoreLoading()) if server.view.is_loading else server
 
-    async def _finding(self, server: CheckedServer, primary: ServerView | None) -> Finding:
+    async def _finding(
+        self, server: CheckedServer, primary: ServerView | None, servers: Mapping[str, CheckedServer]
+    ) -> Finding:
         view, offers = server.view, server.offers
-        if fault := _fault_of_server(view, primary):
+        try:
+            fault = _fault_of_server(view, primary) or await link_fault(self._url, server, servers, self._timeout_s)
+        except CONNECTION_ERRORS as error:
+            fault = f"its login at the other servers could not be tested ({describe_error(error)}). Check again"
+        if fault:
             return Finding(view.address, f"{fault}.")
         if view is primary:
             return await self._of_primary.primary(self._url.server(view.address), self._keys.partitions[0])

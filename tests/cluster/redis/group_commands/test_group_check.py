@@ -130,6 +130,45 @@ def test_check_reports_the_settings_of_a_server_that_is_not_the_primary(tmp_path
         assert f"{group.servers[2].address}: maxmemory-policy allkeys-lru" in text
 
 
+def test_check_warns_of_a_small_backlog_until_its_advice_is_followed(tmp_path):
+    with replication_group(tmp_path, (DEFAULT_FLAVOUR,) * 2, "--repl-backlog-size", "1mb") as group:
+        tiny, larger = group.servers
+        ask(tiny, "CONFIG", "SET", "maxmemory", "16mb")
+        ask(larger, "CONFIG", "SET", "maxmemory", "256mb")
+        ((address, advice),) = re.findall(r"backlog of (.+?) is small.*?`(.+?)`", warnings_of(group.url))
+        assert (address, advice) == (larger.address, "CONFIG SET repl-backlog-size 21mb")
+        ask(larger, *advice.split())
+        assert warnings_of(group.url) == ""
+
+
+@pytest.mark.parametrize("flavour", FLAVOURS)
+def test_check_fails_for_a_primary_that_could_not_log_in_as_a_replica(tmp_path, flavour):
+    with replication_group(tmp_path, (flavour,) * 2, *group_options()) as group:
+        primary, replica = group.servers
+        ask(primary, "REPLICAOF", "NO", "ONE")
+        ask(replica, "REPLICAOF", "127.0.0.1", primary.port)
+        wait_until(lambda: replica.info()["master_link_status"] == "up", "the link")
+        url = f"{group.url.replace('://', '://:secret@')}/2"
+        with primary.client() as administrator:
+            administrator.ping()
+            for server in group.servers:
+                ask(server, "ACL", "SETUSER", "default", ">secret")
+
+            def faults_with(user: str, password: str) -> dict[str, str]:
+                administrator.config_set("masteruser", user)
+                administrator.config_set("masterauth", password)
+                return faults_of(url)
+
+            assert faults_with("simpul-replica", "another-long-password") == {}
+            assert faults_with("", "secret") == {}
+            assert f"is refused by {replica.address}" in faults_with("", "wrong")[primary.address]
+            assert "user nobody is refused" in faults_with("nobody", "secret")[primary.address]
+            assert "user simpul is refused" in faults_with("simpul", "a-long-password")[primary.address]
+            ((address, fault),) = faults_with("", "").items()
+            assert (address, "it has no masterauth" in fault) == (primary.address, True)
+        assert f"masterauth and tls-replication of {primary.address} are untested" in checked(with_user(group.url))[1]
+
+
 def test_check_warns_if_a_server_announces_another_address(tmp_path):
     with replication_group(tmp_path, (DEFAULT_FLAVOUR,) * 2, *group_options()) as group:
         primary, replica = group.servers

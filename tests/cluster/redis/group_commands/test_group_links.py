@@ -79,6 +79,8 @@ def test_replica_that_cannot_link_is_not_shown_as_receiving_a_copy(tmp_path, fla
             wait_until(lambda: "check masterauth" in detail_of(refused, node), f"the cause in its row, with {fault}")
             assert all("check masterauth" in detail_of(refused, node) for _ in range(SAMPLES)), fault
             assert check_warns_about(refused, group), fault
+        exit_code, output = checked(group.url)
+        assert (exit_code, "Set tls-replication no" in output) == (1, True)
 
 
 @pytest.mark.needs_server("redis-6.2", "redis-8")
