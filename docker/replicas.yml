@@ -4,6 +4,64 @@
 # If the cluster has run without this file, first run `docker compose stop n1 n2 n3`. Its data is kept.
 # Give this file to every later command. Without it, Redis does not start until you have run docker/compose/leave-group.
 
+# `make generate` copies this from service/simpul_server/cli/host/keep_overwritten.sh, which explains it.
+x-keep-overwritten: &keep-overwritten |
+  folder=$$1
+  shift
+  index_file() {
+      index=appendonlydir/appendonly.aof.manifest
+      [ -e $$index ] || index=appendonly.aof
+  }
+  link_parts() {
+      rm -rf "$$1" && mkdir -p "$$1/$$(dirname $$index)" || return
+      [ -e $$index ] || return 0
+      ln $$index "$$1/$$index" || return
+      [ $$index != appendonly.aof ] || return 0
+      for name in $$(sed -n 's/^file \([^ ]*\) .*type [bi].*/\1/p' "$$1/$$index"); do
+          ln "appendonlydir/$$name" "$$1/appendonlydir" || return
+      done
+  }
+  has_replaced_data() {
+      [ -d aof-links ] || return
+      for part in $$(find aof-links -type f -size +1 ! -name '*.manifest'); do
+          [ "$$part" -ef "aof-links.new/$${part#*/}" ] || return 0
+      done
+      return 1
+  }
+  was_full_copy() {
+      if [ -e dump.rdb ] && [ -z "$$(find aof-links -type f -newer dump.rdb)" ]; then
+          return 0
+      fi
+      for base in aof-links.new/appendonlydir/*.base.rdb; do
+          [ -e "$$base" ] && [ "$${base%.1.base.rdb}" = "$$base" ] || continue
+          head -c 160 "$$base" | grep -q repl-stream-db && return 0
+      done
+      return 1
+  }
+  update_links() {
+      index_file
+      [ ! $$index -ef aof-links/$$index ] || return 0
+      link_parts aof-links.new || return
+      if has_replaced_data && was_full_copy; then
+          rm -rf overwritten && mv aof-links overwritten || return
+          echo "A full copy has replaced this server's data. The previous data is in $$folder/overwritten"
+      fi
+      rm -rf aof-links && mv aof-links.new aof-links
+  }
+  watch_server() {
+      failures=0
+      while sleep 1 && kill -0 $$$$ 2> /dev/null; do
+          if update_links 2> /dev/null; then
+              failures=0
+          elif [ $$((failures += 1)) -eq 5 ]; then
+              update_links || echo "WARNING: data that a full copy overwrites in $$folder is not being kept" >&2
+          fi
+      done
+  }
+  (cd "$$folder" && update_links)
+  (cd "$$folder" && watch_server) < /dev/null &
+  exec "$$@"
+
 x-server: &server
   image: ${SIMPUL_REDIS_IMAGE:-redis:7}
   # Redis serves nobody while it looks up a name. Docker asks the machine's DNS server for that of a stopped primary,
@@ -16,6 +74,8 @@ x-server: &server
     - -ec
     - |
       refuse() { echo "$$1" >&2; exit 1; }
+      keep_overwritten=$$1
+      shift
       cd /data
       [ ! -e group/restore-unfinished ] || refuse "A restore has not finished. Repeat docker/compose/restore-redis."
       [ ! -e dump.rdb ] || [ -e appendonlydir ] || [ -e appendonly.aof ] ||
@@ -37,9 +97,25 @@ x-server: &server
       move appendonly.aof guard/appendonly.aof.manifest
       move appendonlydir guard
       rm -f group/was-primary
-      # The official images change to the user of Redis in this script.
-      exec $$(command -v docker-entrypoint.sh) "$$@" --replica-announce-ip "$$REDIS_HOST" --replicaof 127.0.0.1 0
+
+      # The rule of service/simpul_server/store/replication_buffers.py, unless the command has these settings.
+      bytes=$$(echo "$$* " | tr A-Z a-z | sed -n 's/.*--maxmemory  *0*\([1-9][0-9]*[kmg]*b*\) .*/\1/p' |
+          sed 's/kb/*1024/; s/mb/*1048576/; s/gb/*1073741824/; s/k/000/; s/m/000000/; s/g/000000000/; s/b//')
+      mb=$$(($${bytes:-1073741824} / 1048576))
+      case $$* in
+          *--repl-backlog-size*) ;;
+          *) set -- "$$@" --repl-backlog-size $$((mb < 12 ? 1 : mb > 768 ? 64 : mb / 12))mb ;;
+      esac
+      case $$* in
+          *"--client-output-buffer-limit replica"*) ;;
+          *) set -- "$$@" --client-output-buffer-limit replica $$((mb < 192 ? 64 : mb / 3))mb 0 0 ;;
+      esac
+
+      # The official images change to the user of Redis in docker-entrypoint.sh.
+      exec sh -c "$$keep_overwritten" keep-overwritten "$$PWD/group" \
+          $$(command -v docker-entrypoint.sh) "$$@" --replica-announce-ip "$$REDIS_HOST" --replicaof 127.0.0.1 0
     - start-in-group
+    - *keep-overwritten
   command: >-
     redis-server --dir /data/group --appendonly yes --appendfsync everysec --save ""
     --maxmemory ${REDIS_MAXMEMORY:-1gb} --maxmemory-policy noeviction --bind 0.0.0.0 --protected-mode no

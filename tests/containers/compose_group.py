@@ -14,6 +14,7 @@ from tests.containers.checkout import HANG_S, Checkout, example, failing_program
 from tests.containers.compose import (
     ADOPT,
     BACK_UP,
+    BACKUP_PAGE,
     COMPOSE,
     LIST_PREVIOUS,
     RESTORE,
@@ -102,6 +103,20 @@ def test_fault_of_the_primary_loses_nothing(group: Checkout, fault: str) -> None
         wait_until_in_sync(group)
 
 
+def test_server_keeps_the_data_that_a_full_copy_overwrites(group: Checkout) -> None:
+    make_primary(group, "redis2")
+    group.run("docker compose exec -T redis2 redis-cli set overwritten-key 1; docker compose stop redis2")
+    add_job("faults", "without redis2")
+    for server in ("redis", "redis3"):  # one of them is the primary now
+        group.run(f"docker compose exec -T {server} redis-cli del overwritten-key")
+    reports = log_of(group, "redis2").count("The previous data is in")
+    group.run("docker compose start redis2")
+    wait_until(lambda: log_of(group, "redis2").count("The previous data is in") > reports, "the full copy")
+    (copy,) = re.findall(r"`(docker compose cp .*overwritten.*?)`", (group.folder / BACKUP_PAGE).read_text())
+    group.run(f"{copy}\n{example(BACKUP_PAGE, '--dir overwritten')}\ngrep -q overwritten-key redis.rdb")
+    wait_until_in_sync(group)
+
+
 def test_primary_whose_name_is_gone_is_replaced_by_a_replica_with_short_lookups(group: Checkout) -> None:
     """The printed pause depends on those options only if the machine's DNS server is silent."""
     for server in SERVERS:
@@ -131,6 +146,7 @@ def test_upgrade_of_redis_stops_at_a_server_that_fails_and_can_be_repeated(group
         group.run(f"docker compose up -d --no-deps redis3\n{UPGRADE_REDIS}")
     for server in SERVERS:
         assert str(2**29) in group.run(f"docker compose exec -T {server} redis-cli config get maxmemory")
+        assert str(42 << 20) in group.run(f"docker compose exec -T {server} redis-cli config get repl-backlog-size")
 
 
 def test_group_returns_by_itself_after_all_containers_have_stopped(group: Checkout) -> None:

@@ -2,10 +2,12 @@
 
 import subprocess
 from pathlib import Path
+from subprocess import PIPE
 
 import pytest
 import yaml
 
+from simpul_server.store.replication_buffers import buffer_settings, bytes_of
 from tests.harness.redis.redis_servers import ask
 from tests.harness.support import DEADLINE_S, ROOT, RedisServer, redis_server
 
@@ -15,12 +17,14 @@ FLAVOURS = [pytest.param(name, marks=pytest.mark.needs_server(name)) for name in
 WITH_AOF = ("--appendonly", "yes")
 
 
-def run_entry_point(volume: Path) -> subprocess.CompletedProcess[str]:
+def run_entry_point(volume: Path, *options: str) -> subprocess.CompletedProcess[str]:
     """Prints the arguments that it adds for Redis."""
     overlay = yaml.safe_load((ROOT / "docker/replicas.yml").read_text())
     words = (word.replace("$$", "$").replace("cd /data", f"cd {volume}") for word in overlay["x-server"]["entrypoint"])
     environment = {"PATH": "/usr/bin:/bin", "REDIS_HOST": "redis"}
-    return subprocess.run([*words, "echo"], env=environment, capture_output=True, text=True, check=False)
+    with subprocess.Popen([*words, "echo", *options], env=environment, stdout=PIPE, stderr=PIPE, text=True) as process:
+        exit_code = process.wait(DEADLINE_S)  # the script's second process keeps the pipes open until then
+        return subprocess.CompletedProcess(process.args, exit_code, *process.communicate())
 
 
 @pytest.mark.parametrize("flavour", FLAVOURS)
@@ -28,12 +32,24 @@ def test_group_gets_the_data_of_a_single_redis_which_then_cannot_start(tmp_path:
     with redis_server(tmp_path, flavour, *WITH_AOF) as single:
         ask(single, "SET", "kept", "1")
     for _ in range(2):  # the second start must change nothing
-        assert run_entry_point(tmp_path).stdout == "--replica-announce-ip redis --replicaof 127.0.0.1 0\n"
+        assert run_entry_point(tmp_path).stdout.endswith("--replica-announce-ip redis --replicaof 127.0.0.1 0\n")
 
     command = RedisServer(tmp_path, flavour, *WITH_AOF).command()
     assert subprocess.run(command, capture_output=True, timeout=DEADLINE_S, check=False).returncode == 1
     with redis_server(tmp_path / "group", flavour, *WITH_AOF) as member:
         assert ask(member, "EXISTS", "kept") == 1
+
+
+@pytest.mark.first_cases(4)
+@pytest.mark.parametrize("maxmemory", ["1gb", "100MB", "0", "8mb", "767mb", "2g", "500m", "300000kb", "0400000000"])
+def test_replication_buffers_follow_the_rule_of_the_other_set_ups(tmp_path: Path, maxmemory: str) -> None:
+    options = " ".join(f"--{name} {value}" for name, value in buffer_settings(bytes_of(maxmemory)).items())
+    assert options in run_entry_point(tmp_path, "--maxmemory", maxmemory, "--maxmemory-policy", "noeviction").stdout
+
+
+def test_replication_buffers_of_the_command_stay(tmp_path: Path) -> None:
+    own = "--repl-backlog-size 1gb --client-output-buffer-limit replica 2gb 0 0"
+    assert run_entry_point(tmp_path, *own.split()).stdout.startswith(f"{own} --replica-announce-ip")
 
 
 @pytest.mark.parametrize(

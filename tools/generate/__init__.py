@@ -13,6 +13,7 @@ MODULES = (
     "client_pages",
     "alert_rules",
     "lua_limits",
+    "compose_script",
     "public_surface",
 )
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from simpul_server.cli.host.redis_setup import RESTART_AFTER_S, START_SCRIPT, RedisSetup, conf_text
+from simpul_server.cli.host.redis_setup import KEEP_SCRIPT, RESTART_AFTER_S, START_SCRIPT, RedisSetup, conf_text
 from simpul_server.cli.host.redis_unit import start_lines
 
 SENTINEL_FILES = ("sentinel.conf", START_SCRIPT.name, "simpul-sentinel.service")
@@ -92,7 +92,12 @@ def _redis_files(cluster: Cluster, host: Host) -> dict[str, str]:
         "simpul-redis.service": _unit("Redis for Simpul", "redis", "simpul-redis", *start, "TimeoutStopSec=infinity"),
         "simpul-redis-cli": _redis_cli(cluster, host),
     }
-    return files if cluster.is_group else files | sentinel_files(setup, host.address)
+    return files | (group_files() if cluster.is_group else sentinel_files(setup, host.address))
+
+
+def group_files() -> dict[str, str]:
+    """The text of each file that only a host of a replication group gets."""
+    return {KEEP_SCRIPT.name: KEEP_SCRIPT.read_text(encoding="utf-8")}
 
 
 def sentinel_files(setup: RedisSetup, address: str) -> dict[str, str]:

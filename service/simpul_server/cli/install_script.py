@@ -49,6 +49,7 @@ _GROUP_FILES = """\
 install -d -m 700 -o redis -g redis /var/lib/simpul-redis
 install -m 600 -o redis "$here/node-key.pem" /etc/simpul/redis-key.pem
 install -m 600 -o redis "$here/redis.conf" /var/lib/simpul-redis
+install -m 644 "$here/keep_overwritten.sh" /etc/simpul
 install -m 700 "$here/simpul-redis-cli" /usr/local/bin
 """
 

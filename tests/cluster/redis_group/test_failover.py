@@ -77,6 +77,20 @@ def test_replica_that_left_the_set_is_not_promoted_although_it_responds_first(gr
     assert message_ids(node) == ["without the lagging replica"]
 
 
+def test_replica_that_has_stalled_needs_no_full_copy_after_the_primary_dies(group, node):
+    primary, successor, stalled = group.wait_until_in_sync(node)
+    stalled.pause()
+    for _ in range(40):  # more megabytes than the sockets hold
+        ask(primary, "SET", "load", bytes(1 << 20))
+    publish(node, "during the stall")
+    primary.kill()
+    wait_until(lambda: successor.info()["master_link_status"] == "down", "the successor to notice")
+    stalled.resume()
+    publish(node, "after")
+    assert group.wait_until_in_sync(node) == [successor, stalled]
+    assert successor.info("stats")["sync_full"] == 0
+
+
 def test_replica_with_priority_0_is_promoted_only_by_name(group, node):
     primary, *replicas = group.wait_until_in_sync(node)
     for replica in replicas:

@@ -31,7 +31,7 @@ def wait_until_listed(group, node):
 
 @pytest.mark.parametrize("flavour", FLAVOURS)
 def test_full_group_lists_its_servers_after_a_failover_and_after_a_restart_of_everything(tmp_path, flavour):
-    options = ("--maxmemory", str(MAXMEMORY), "--appendfsync", "always", *group_options())
+    options = ("--maxmemory", str(MAXMEMORY), "--repl-backlog-size", "1mb", "--appendfsync", "always", *group_options())
     with (
         replication_group(tmp_path, (flavour,) * 3, *options) as group,
         cluster(tmp_path, f"{with_user(group.url)}/2", 1, **PATIENT) as (node,),

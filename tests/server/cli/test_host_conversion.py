@@ -8,7 +8,7 @@ from click.testing import CliRunner, Result
 from simpul.cli.main import cli
 
 from simpul_server.cli.host import conversion, machine
-from simpul_server.cli.host.redis_setup import RedisSetup
+from simpul_server.cli.host.redis_setup import LOG_AS_REDIS, RedisSetup
 from simpul_server.cli.host.redis_unit import with_start_lines
 from simpul_server.store.topology.group_view import START_OPTION
 
@@ -83,6 +83,6 @@ def test_host_is_not_converted_if_its_node_would_refuse_to_start_in_a_group(
 def test_unit_of_0_9_0_is_converted_with_its_other_lines_and_a_start_command_of_the_operator_stays() -> None:
     group = RedisSetup.on_hosts(HOSTS, "", is_group=True)
     unit = "[Service]\nExecStart=/usr/bin/redis-server /var/lib/simpul-redis/redis.conf\nNice=-5\n"
-    assert with_start_lines(unit, group, HOSTS[0]).endswith(f"redis.conf {START_OPTION}\nNice=-5\n")
+    assert with_start_lines(unit, group, HOSTS[0]).endswith(f"redis.conf {START_OPTION}\n{LOG_AS_REDIS}\nNice=-5\n")
     own = unit.replace("redis-server", "valkey-server")
     assert with_start_lines(own, group, HOSTS[0]) == own

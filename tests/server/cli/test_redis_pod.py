@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from simpul_server.cli.host import redis_pod
-from simpul_server.cli.host.redis_setup import conf_text
+from simpul_server.cli.host.redis_setup import KEEP_SCRIPT, conf_text
 from simpul_server.cli.host.start_redis import Info
 
 PRIMARY = {"role": "master", "loading": "0", "db0": "keys=1"}
@@ -106,8 +106,11 @@ def test_group_server_starts_unassigned_and_its_volume_then_refuses_sentinel(
     (pod.folder / "sentinel.conf").write_text("sentinel monitor simpul a 6379 2\n")
     redis_pod.run_group_server(group_pod)
     (conf,) = pod.folder.iterdir()
-    assert commands == [["/usr/bin/redis-server", str(conf), "--replicaof", "127.0.0.1", "0"]]
-    assert {"replica-announce-ip b", "hz 20"} <= set(conf.read_text().splitlines())
+    launcher = ["/bin/sh", str(KEEP_SCRIPT), str(pod.folder)]
+    assert commands == [[*launcher, "/usr/bin/redis-server", str(conf), "--replicaof", "127.0.0.1", "0"]]
+    assert {"replica-announce-ip b", "hz 20", "client-output-buffer-limit replica 341mb 0 0"} <= set(
+        conf.read_text().splitlines()
+    )
     with pytest.raises(SystemExit, match="of a replication group"):
         redis_pod.claim_volume(pod)
 

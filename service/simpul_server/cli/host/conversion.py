@@ -24,9 +24,9 @@ from simpul_server.cli.host.machine import (
     unit_property,
     wait_for,
 )
-from simpul_server.cli.host.redis_setup import DEFAULT_MAXMEMORY, SERVICE, START_SCRIPT, RedisSetup
+from simpul_server.cli.host.redis_setup import DEFAULT_MAXMEMORY, KEEP_SCRIPT, SERVICE, START_SCRIPT, RedisSetup
 from simpul_server.cli.host.redis_unit import UNIT, start_lines, with_start_lines
-from simpul_server.cli.host_files import SENTINEL_FILES, Cluster, Host, sentinel_files
+from simpul_server.cli.host_files import SENTINEL_FILES, Cluster, Host, group_files, sentinel_files
 from simpul_server.cli.install_script import install_script
 from simpul_server.settings import config, redis_url
 from simpul_server.store.topology.group_view import START_OPTION
@@ -165,8 +165,8 @@ def _require_stopped_nodes(machine: Machine) -> None:
 
 
 def _install_start_command(setup: RedisSetup, address: str) -> None:
-    if not setup.is_group:
-        replace_file(_SCRIPT, START_SCRIPT.read_bytes())
+    script = KEEP_SCRIPT if setup.is_group else START_SCRIPT
+    replace_file(NODE_ENV.with_name(script.name), script.read_bytes())
     replace_file(UNIT, with_start_lines(UNIT.read_text(encoding="utf-8"), setup, address).encode())
     run("systemctl", "daemon-reload")
     command = unit_property(UNIT.name, "ExecStart")
@@ -243,7 +243,9 @@ def _convert_host_folder(folder: Path, setup: RedisSetup, address: str) -> None:
     if setup.is_group:
         for name in SENTINEL_FILES:
             (folder / name).unlink(missing_ok=True)
+        files |= group_files()
     else:
+        (folder / KEEP_SCRIPT.name).unlink(missing_ok=True)
         files |= sentinel_files(setup, address)
     for name, text in files.items():
         replace_file(folder / name, text.encode(), 0o600)

@@ -21,9 +21,16 @@ from dataclasses import replace
 from pathlib import Path
 
 from simpul_server.cli.host import start_redis, volume_lock, volume_marks
-from simpul_server.cli.host.redis_setup import SERVICE, START_SCRIPT, Instance, RedisSetup, conf_text
+from simpul_server.cli.host.redis_setup import (
+    DEFAULT_MAXMEMORY,
+    KEEP_SCRIPT,
+    SERVICE,
+    START_SCRIPT,
+    Instance,
+    RedisSetup,
+    conf_text,
+)
 from simpul_server.cli.host.start_redis import Info, LocalRedis, Peers, Position, WaitRule, is_primary
-from simpul_server.store.topology.group_view import START_OPTION
 
 log = logging.getLogger("redis_pod")
 
@@ -166,7 +173,7 @@ def run_group_server(pod: Pod) -> None:
     # The saved roles would be outdated after a move back to Sentinel.
     for name in (*_FILES_WITH_ROLES, volume_marks.PRIMARY_MARK):
         (pod.folder / name).unlink(missing_ok=True)
-    command = [pod.setup.redis_program, str(conf), *START_OPTION.split()]
+    command = pod.setup.group_command(pod.folder, str(conf))
     os.execv(command[0], command)  # noqa: S606
 
 
@@ -265,17 +272,18 @@ def pod_of(environment: Mapping[str, str], *, is_group: bool = False) -> Pod:
     if not re.fullmatch(r"[A-Za-z0-9._~-]+", password):
         sys.exit("REDIS_PASSWORD is part of a URL, so it may have only letters, digits and ._~-. Change the Secret")
     hosts, folder = environment["REDIS_HOSTS"].split(","), Path("/data")
+    overrides = {name: str(value) or '""' for name, value in json.loads(environment["REDIS_SETTINGS"]).items()}
     setup = RedisSetup(
         [Instance(host, 6379, folder) for host in hosts],
         [Instance(host, 26379, folder) for host in hosts if len(hosts) > 1 and not is_group],
         password,
+        overrides.get("maxmemory", DEFAULT_MAXMEMORY),
         shared_folder=Path("/tls"),
         redis_program=program,
         python_program=sys.executable,
-        script=START_SCRIPT,
+        script=KEEP_SCRIPT if is_group else START_SCRIPT,
         is_group=is_group,
     )
-    overrides = {name: str(value) or '""' for name, value in json.loads(environment["REDIS_SETTINGS"]).items()}
     return Pod(setup, environment["POD_NAME"], overrides, environment.get("REDIS_BIND", _ALL_IPV4_ADDRESSES))
 
 

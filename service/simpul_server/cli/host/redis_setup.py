@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path, PurePath, PurePosixPath
 from typing import NamedTuple, Self
 
+from simpul_server.store.replication_buffers import buffer_settings, bytes_of
 from simpul_server.store.topology.group_view import START_OPTION
 
 DEFAULT_MAXMEMORY = "2gb"
@@ -16,6 +17,8 @@ SERVICE = "simpul"
 RESTART_AFTER_S = 2
 """How long systemd waits before it restarts a unit."""
 START_SCRIPT = Path(__file__).with_name("start_redis.py")
+KEEP_SCRIPT = Path(__file__).with_name("keep_overwritten.sh")
+"""Starts a server of a replication group, and keeps the data that its last full copy has overwritten."""
 LOG_AS_REDIS = "SyslogIdentifier=redis-server"
 """A line of the unit. By default the journal would name the interpreter of the start script."""
 SYNC_AT_ONCE = {"repl-diskless-sync-delay": "0"}
@@ -43,7 +46,7 @@ class RedisSetup:
     password: str = field(repr=False)
     maxmemory: str = DEFAULT_MAXMEMORY
     shared_folder: PurePath = field(default=PurePosixPath("/etc/simpul"))
-    """Has ca.pem, node.pem, redis-key.pem and, for Sentinel, a copy of START_SCRIPT."""
+    """Has ca.pem, node.pem, redis-key.pem, and a copy of START_SCRIPT for Sentinel, or of KEEP_SCRIPT for a group."""
     redis_program: str = "/usr/bin/redis-server"
     python_program: str = "/usr/bin/python3"
     script: PurePath | None = None
@@ -71,6 +74,7 @@ class RedisSetup:
     def redis_settings(self, server: Instance) -> dict[str, str]:
         primary = self.servers[0]
         role = {} if self.is_group or server == primary else {"replicaof": f"{primary.host} {primary.port}"}
+        buffers = buffer_settings(bytes_of(self.maxmemory)) if len(self.servers) > 1 else {}
         return {
             **self._common_settings(server),
             "masterauth": self.password,
@@ -83,6 +87,7 @@ class RedisSetup:
             "min-replicas-to-write": "1",
             "min-replicas-max-lag": "5",
             **SYNC_AT_ONCE,
+            **buffers,
             **role,
         }
 
@@ -118,10 +123,14 @@ class RedisSetup:
         """The process becomes Redis. Arguments that are appended go to Redis."""
         conf = f"{server.folder}/redis.conf"
         if self.is_group:
-            return [self.redis_program, conf, *START_OPTION.split()]
+            return self.group_command(server.folder, conf)
         peers = [f"--peer={peer.address}" for peer in self.servers if peer != server]
         sentinels = [f"--sentinel={sentinel.address}" for sentinel in self.sentinels]
         return self.script_command("start", *peers, *sentinels, self.redis_program, conf)
+
+    def group_command(self, folder: PurePath, conf: str) -> list[str]:
+        script = self.script or self.shared_folder / KEEP_SCRIPT.name
+        return ["/bin/sh", str(script), str(folder), self.redis_program, conf, *START_OPTION.split()]
 
     def sentinel_command(self, sentinel: Instance) -> list[str]:
         return [self.redis_program, f"{sentinel.folder}/sentinel.conf", "--sentinel"]

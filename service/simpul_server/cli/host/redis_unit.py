@@ -17,6 +17,7 @@ _REFUSE_DURING_RESTORE = (
 )
 _SHIPPED_START = re.compile(
     r"^ExecStart=(/usr/bin/python3 -IS /etc/simpul/start_redis\.py start (--(peer|sentinel)=\S+ )+)?"
+    r"(/bin/sh /etc/simpul/keep_overwritten\.sh /var/lib/simpul-redis )?"
     rf"/usr/bin/redis-server /var/lib/simpul-redis/redis\.conf( {re.escape(START_OPTION)})?$"
 )
 """The start commands that any release has written."""
@@ -26,7 +27,7 @@ def start_lines(setup: RedisSetup, address: str) -> list[str]:
     """For the host with this IP address."""
     server = next(server for server in setup.servers if server.host == address)
     start = f"ExecStart={shlex.join(setup.redis_command(server))}"
-    return [_REFUSE_DURING_RESTORE, start] if setup.is_group else [start, LOG_AS_REDIS]
+    return [_REFUSE_DURING_RESTORE, start, LOG_AS_REDIS] if setup.is_group else [start, LOG_AS_REDIS]
 
 
 def with_start_lines(unit: str, setup: RedisSetup, address: str) -> str:
