@@ -16,7 +16,8 @@ from simpul_server.decisions.replicated.state import State
 from simpul_server.error_registry import FailoverRefused
 from simpul_server.raft.peers.listener import PeerHandler
 from simpul_server.raft.runner import Runner
-from simpul_server.store.durability.replica_probe import Probe
+from simpul_server.store.connection.link import Link
+from simpul_server.store.durability.replica_probe import Probe, ReplicaProber
 from simpul_server.store.durability.replication import Replication
 from simpul_server.store.topology.primaries import Primaries
 
@@ -86,6 +87,22 @@ class ExternalPolicy:
         await self._misplaced.step_down_without_redis(has_redis=has_redis, is_outvoted=is_outvoted)
 
 
+class MemoryIsEnough:
+    """The `DiskRule` if a replica can be promoted whatever its disk has. Writes must then wait for it all the same."""
+
+    async def require_primary_on_disk(self, state: State) -> None:
+        """Any primary may serve."""
+
+    async def begin_pass(self, replication: Replication, state: State) -> None:
+        """There is nothing to track."""
+
+    def may_be_member(self, address: str, probe: Probe, state: State) -> bool:
+        return True
+
+    def with_disk_state(self, in_sync: InSync, replication: Replication, state: State) -> InSync:
+        return in_sync
+
+
 class ExternalInSyncRules:
     """Any replica may be promoted at any time, whatever the log says of it."""
 
@@ -94,6 +111,9 @@ class ExternalInSyncRules:
     def __init__(self, *, has_one_address: bool) -> None:
         """`has_one_address`: whether REDIS_URL is one address that moves between servers."""
         self._has_one_address = has_one_address
+
+    def disk_rule(self, link: Link, prober: ReplicaProber) -> MemoryIsEnough:
+        return MemoryIsEnough()
 
     def possible_successors(
         self, watched: ReplicaWatch, now: float, replication: Replication, members: Iterable[Replica]

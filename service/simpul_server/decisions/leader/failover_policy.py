@@ -16,9 +16,26 @@ from simpul_server.decisions.node.topology_rules import NodeRules
 from simpul_server.decisions.replicated.commands import InSync, Replica
 from simpul_server.decisions.replicated.state import State
 from simpul_server.raft.peers.listener import PeerHandler
-from simpul_server.store.durability.replica_probe import Probe
+from simpul_server.store.connection.link import Link
+from simpul_server.store.durability.replica_probe import Probe, ReplicaProber
 from simpul_server.store.durability.replication import Replication
 from simpul_server.store.topology.group_view import LeaderNotice
+
+
+class DiskRule(Protocol):
+    """Whether a server must have the data on its own disk before it counts. An object serves one primary."""
+
+    async def require_primary_on_disk(self, state: State) -> None:
+        """Raises Refused if no generation may begin yet."""
+
+    async def begin_pass(self, replication: Replication, state: State) -> None:
+        """Call this before the replicas are probed."""
+
+    def may_be_member(self, address: str, probe: Probe, state: State) -> bool:
+        """Whether a replica that keeps up may join the set, or stay in it."""
+
+    def with_disk_state(self, in_sync: InSync, replication: Replication, state: State) -> InSync:
+        """The set of this pass, as the log gets it."""
 
 
 class InSyncRules(Protocol):
@@ -27,6 +44,9 @@ class InSyncRules(Protocol):
     @property
     def default_minimum(self) -> int:
         """The fewest members with which writes are accepted, unless Redis or this node's settings ask for more."""
+
+    def disk_rule(self, link: Link, prober: ReplicaProber) -> DiskRule:
+        """The rule for the primary of this link."""
 
     def possible_successors(
         self, watched: ReplicaWatch, now: float, replication: Replication, members: Iterable[Replica]

@@ -25,7 +25,7 @@ import msgspec
 
 from simpul_server.decisions.decide import Decisions
 from simpul_server.decisions.leader.backup_replicas import without_spare_backups
-from simpul_server.decisions.leader.failover_policy import InSyncRules
+from simpul_server.decisions.leader.failover_policy import DiskRule, InSyncRules
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.leader.replica_removal import RemovalCheck
 from simpul_server.decisions.leader.replica_watch import ReplicaWatch
@@ -65,6 +65,13 @@ class _Members(NamedTuple):
     """For the address of each replica that keeps up: what a direct connection to it has shown, such as its run id."""
 
 
+class _Watched(NamedTuple):
+    """What this leader remembers of one primary."""
+
+    replicas: ReplicaWatch
+    disks: DiskRule
+
+
 class InSyncControl:
     """Only one call at a time is allowed."""
 
@@ -88,7 +95,7 @@ class InSyncControl:
         self._electors = electors
         self._node_statuses = node_statuses
         self._raft_members = members
-        self._watched: dict[Incarnation, ReplicaWatch] = {}
+        self._watched: dict[Incarnation, _Watched] = {}
 
     async def reconcile(self) -> None:
         """Propose new sets if they have changed. Raises the errors of the store and of decisions.
@@ -108,7 +115,7 @@ class InSyncControl:
             for link, primary in connected.items()
             if requires_replicas or state.in_sync_of(primary.run_id) or _has_replicas(link)
         ]
-        sets = await self._next_sets(connected, [primary.run_id for primary in state.primaries], queried)
+        sets = _needed(await self._next_sets(connected, [primary.run_id for primary in state.primaries], queried))
         if sets != before:
             await self._decisions.propose(KeepInSync(generation, index, sets))
             _log_changes(before, sets)
@@ -126,8 +133,7 @@ class InSyncControl:
         for link in queried:
             primary = connected[link]
             sets[primary.run_id] = await self._next_set(link, primary, sets.get(primary.run_id))
-        found = (new for _, new in sorted(sets.items()) if new is not None)
-        return tuple(new for new in found if new.replicas or new.minimum or new.backup_run_ids)
+        return tuple(new for _, new in sorted(sets.items()) if new is not None)
 
     async def _next_set(self, link: Link, primary: Incarnation, before: InSync | None) -> InSync | None:
         """None if responses do not wait for replicas, by this node's setting or because Redis lacks what that needs."""
@@ -147,6 +153,7 @@ class InSyncControl:
             # The primary has begun another stream. Responses still wait for these addresses, but each replica must be
             # probed and become complete again. An empty run id marks a member that is not verified.
             members = tuple(Replica(replica.address, run_id="") for replica in members)
+        await watched.disks.begin_pass(replication, self._machine.state)
         replicas, blocked_reason, probes = await self._next_members(
             watched, replication, members, replication_id, minimum
         )
@@ -157,11 +164,12 @@ class InSyncControl:
         replicas.sort(key=lambda replica: replica.address)
         backups = self._rules.remembered_backups(before, probes.values(), replicas)
         in_sync = InSync(primary.run_id, replication_id, tuple(replicas), minimum, blocked_reason, backups)
-        return in_sync.with_complete(self._caught_up(watched, replication, members))
+        in_sync = in_sync.with_complete(self._caught_up(watched.replicas, replication, members))
+        return watched.disks.with_disk_state(in_sync, replication, self._machine.state)
 
     async def _next_members(
         self,
-        watched: ReplicaWatch,
+        primary: _Watched,
         replication: Replication,
         members: Collection[Replica],
         replication_id: str,
@@ -172,7 +180,7 @@ class InSyncControl:
         An *obstacle* is a reason why a member must stay. A *backup* is a replica with `replica-priority 0`, which no
         automatic failover promotes. It joins only if the minimum needs it.
         """
-        now = steady_s()
+        now, watched = steady_s(), primary.replicas
         due = watched.due_offset(now, replication.offset)  # the primary's offset of a moment ago
         by_address = {member.address: member for member in members}
         keeping_up = [
@@ -190,7 +198,8 @@ class InSyncControl:
         )
         replicas = _kept_members(obstacles, may_excuse=len(probes) >= minimum)
         for address, probe in probes.items():
-            replicas.append(_probed(address, self._rules.verified_run_id(probe), probe, by_address.get(address)))
+            if primary.disks.may_be_member(address, probe, self._machine.state):
+                replicas.append(_probed(address, self._rules.verified_run_id(probe), probe, by_address.get(address)))
         return _Members(without_spare_backups(replicas, probes, by_address, minimum), _describe(obstacles), probes)
 
     def _caught_up(self, watched: ReplicaWatch, replication: Replication, members: Iterable[Replica]) -> list[Replica]:
@@ -217,11 +226,13 @@ class InSyncControl:
 
         Raises Refused or the store's errors."""
         sets = await self._next_sets(connected, run_ids, queried=connected)
+        for primary in connected.values():
+            await self._watched[primary].disks.require_primary_on_disk(self._machine.state)
         reached = {incarnation.run_id for incarnation in connected.values()}
         first_sets = self._rules.first_sets(sets, reached, self._machine.state)
         if first_sets is None:
             raise Refused(StoreTooFewReplicas())
-        return first_sets
+        return _needed(first_sets)
 
     def _minimum(self, min_replicas_to_write: int) -> int:
         """The fewest members with which writes are accepted, given that setting of Redis."""
@@ -239,12 +250,20 @@ class InSyncControl:
             for node in self._raft_members()
         )
 
-    def _watch(self, link: Link, primary: Incarnation) -> ReplicaWatch:
+    def _watch(self, link: Link, primary: Incarnation) -> _Watched:
         prober = ReplicaProber(self._primaries.server, link.execute, client_name=self._settings.client_name)
         queries = partial(self._electors.queries, link, primary.run_id)
-        return ReplicaWatch(
-            prober, RemovalCheck(prober, queries, self._electors.sentinel_contacts, link.replica_contacts)
-        )
+        removal = RemovalCheck(prober, queries, self._electors.sentinel_contacts, link.replica_contacts)
+        return _Watched(ReplicaWatch(prober, removal), self._rules.disk_rule(link, prober))
+
+
+def _needed(sets: Iterable[InSync]) -> tuple[InSync, ...]:
+    """Leaves out the sets that say nothing."""
+    return tuple(
+        in_sync
+        for in_sync in sets
+        if in_sync.replicas or in_sync.minimum or in_sync.backup_run_ids or in_sync.saved_generation is not None
+    )
 
 
 def _probed(address: str, run_id: str, probe: Probe, member: Replica | None) -> Replica:

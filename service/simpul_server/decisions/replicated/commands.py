@@ -132,6 +132,11 @@ class InSync(msgspec.Struct, array_like=True, frozen=True):
     backup_run_ids: tuple[str, ...] = ()
     """The latest replicas that were left out for `replica-priority 0`, also if they have been detached since. Releases
     before 0.12.0 ignore it."""
+    is_below_minimum: bool = False
+    """In a group: whether too few replicas are connected and have the data on their disks. Writes are then refused.
+    The members stay, because they have every write that was acknowledged before."""
+    saved_generation: int | None = None
+    """In a group, for the first seconds of a generation: the one to which a power cut may set the disks back."""
 
     def with_complete(self, caught_up: Collection[Replica]) -> InSync:
         """This set, in which those of `caught_up` that were joining are complete."""
@@ -174,6 +179,8 @@ class Choice(msgspec.Struct, array_like=True, frozen=True):
     """Whether it is known to have every acknowledged write."""
     accepts_loss: bool
     """Whether an operator has chosen it although other servers may have more."""
+    unconfirmed_at: tuple[str, ...] = ()
+    """The addresses of absent servers that may return with a few writes more, which no replica has confirmed."""
 
 
 class ChoosePrimary(msgspec.Struct, array_like=True, frozen=True, tag="choose_primary"):

@@ -138,7 +138,9 @@ def _of_group_replicas(in_sync: InSync | None, probes: Mapping[str, Probe]) -> I
         if probe.problem in (Problem.UNREACHABLE, Problem.WRONG_SERVER) and address not in verified
     ]
     if causes:
-        yield Risk("replica_unknown", "; ".join(causes), "it cannot take over", _ANNOUNCE_IN_GROUP, ())
+        yield Risk(
+            "replica_unknown", "; ".join(causes), "it cannot join the in-sync set, or take over", _ANNOUNCE_IN_GROUP, ()
+        )
     if ahead := ", ".join(sorted(at for at, probe in probes.items() if probe.problem is Problem.CLOCK_AHEAD)):
         cause, action = _UNVERIFIED[Problem.CLOCK_AHEAD]
         effect = f"a failover to it loses no write, but is reported as a possible loss, and {_BLOCKS_LOCKS}"

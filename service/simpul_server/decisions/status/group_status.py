@@ -8,6 +8,7 @@ from typing import Literal, NamedTuple
 
 import msgspec
 
+from simpul_server.decisions.leader.group.core.disks import has_data_on_disk, in_sync_run_ids
 from simpul_server.decisions.leader.group.core.eligibility import is_eligible, minimum_of
 from simpul_server.decisions.leader.group.core.roles import chosen_view, why_unused
 from simpul_server.decisions.replicated.machine import DecisionMachine
@@ -18,6 +19,9 @@ from simpul_server.store.topology.group_view import LINK_ADVICE, START_OPTION, S
 
 ServerState = Literal["primary", "promoting", "in_sync", "backup", "syncing", "unassigned", "unused", "unreachable"]
 Results = Mapping[str, ServerView | Exception]
+_DISK_FAILED = (
+    "it cannot write to its disk. Its log has the cause: free space or repair the disk, and run `BGREWRITEAOF` there"
+)
 
 
 class GroupServer(msgspec.Struct, frozen=True):
@@ -26,9 +30,9 @@ class GroupServer(msgspec.Struct, frozen=True):
     address: str
     """Its address in `REDIS_URL`."""
     state: ServerState
-    """`promoting`: chosen, but not accepted yet. `in_sync`: it has every acknowledged write, and can take over.
-    `backup`: it replicates with `replica-priority 0`. `syncing`: it is loading, copying or catching up. `unassigned`:
-    it waits for a role. `unused`: the leader leaves it alone."""
+    """`promoting`: chosen, but not accepted yet. `in_sync`: its disk has every acknowledged write, and it can take
+    over. `backup`: it replicates with `replica-priority 0`. `syncing`: it is loading, copying, saving its copy or
+    catching up. `unassigned`: it waits for a role. `unused`: the leader leaves it alone."""
     detail: str = ""
     """Why it is in that state, and what to do; empty if there is nothing to add."""
     version: str | None = None
@@ -90,12 +94,26 @@ def _state_of(
     if view.is_loading:
         return "syncing", "it is loading its data"
     if primary is not None and view.run_id == primary.run_id:
-        return "primary" if view.is_primary and not state.is_promoting else "promoting", ""
+        if view.is_primary and not state.is_promoting:
+            return "primary", _describe_disk(view)
+        return "promoting", "" if _is_on_disk(view, state) else _describe_unsaved(view)
     if primary is not None and view.follows == primary.address:
         return _state_of_replica(view, primary, views, state)
     if primary is not None and (reason := why_unused(view, primary, state)):
         return "unused", reason
     return "unassigned", _describe_unassigned(view)
+
+
+def _is_on_disk(view: ServerView, state: State) -> bool:
+    return has_data_on_disk(view.run_id, view.replication_ids, view.persistence, state)
+
+
+def _describe_unsaved(view: ServerView) -> str:
+    return _describe_disk(view) or "it is writing its append-only file, and counts only when that has ended"
+
+
+def _describe_disk(view: ServerView) -> str:
+    return _DISK_FAILED if view.has_disk_failed else ""
 
 
 def _describe_unassigned(view: ServerView) -> str:
@@ -107,16 +125,18 @@ def _describe_unassigned(view: ServerView) -> str:
 def _state_of_replica(
     view: ServerView, primary: ServerView, views: list[ServerView], state: State
 ) -> tuple[ServerState, str]:
+    if view.is_linked and not _is_on_disk(view, state):
+        return "syncing", _describe_unsaved(view)
     if view.is_linked and view.is_backup:
         return "backup", ""
-    if view.is_linked and is_eligible(view, state) and not state.is_promoting:
-        return "in_sync", ""
+    if view.is_linked and is_eligible(view, state) and view.run_id in in_sync_run_ids(state) and not state.is_promoting:
+        return "in_sync", _describe_disk(view)
     if view.is_linked:
         return "syncing", "it is catching up"
     detail = f"it has no link to the primary. {LINK_ADVICE}"
     if is_receiving_copy(view, views):
         detail = "it is receiving a full copy"
-    if view.release < primary.release:
+    if not view.can_load_copy_of(primary):
         detail += f". It may be unable to load a full copy from {primary.version}: if its log says so, upgrade it"
     return "syncing", detail
 
@@ -151,6 +171,9 @@ def _server_problems(results: Results, state: State) -> Iterator[Advice]:
             "replicas.",
             f"Put {START_OPTION} on the command line of every server, and run `simpul redis failover`.",
         )
+    for view in _views(results):
+        if view.has_disk_failed:
+            yield advice_in(f"{view.address} has a failed disk: {_DISK_FAILED}")
     for server in describe_servers(results, state):
         if server.state == "unused":
             yield advice_in(f"{server.address} is not used: {server.detail}")

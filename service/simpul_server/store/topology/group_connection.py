@@ -66,6 +66,7 @@ class ServerConnection:
         self._read_marks = ("MGET", partition.cluster, partition.fence, partition.rounds)
         self._line: Line | None = None
         self._ip_address = ""
+        self._fsyncs_always = False
         self._multiplexer = Multiplexer(
             address=address, in_flight_max=100, timeout_s=TIMEOUT_S, on_lost=lambda _: self.is_lost.set()
         )
@@ -100,6 +101,7 @@ class ServerConnection:
                 marks,
                 refuses_writes_for_disk=str(pong).startswith("MISCONF"),
                 has_sentinel=self._checked("PUBSUB NUMSUB", sentinels)[1] > 0,
+                fsyncs_always=self._fsyncs_always,
             )
         except KeyError as error:
             raise CommandRefused(f"INFO of {self._server.address} lacks {error}, which a group needs") from None
@@ -168,6 +170,8 @@ class RoleConnection(ServerConnection):
         await self._confirm_name()
         await self._call("CLIENT SETNAME", self.name)  # `dial` ignores a refusal, and prefers a name in the URL
         await self.check_permissions()
+        (appendfsync,) = await self._send(("CONFIG", "GET", "appendfsync"))  # the user need not be allowed that
+        self._fsyncs_always = appendfsync == [b"appendfsync", b"always"]
         own_id = await self._call("CLIENT ID")
         await confirm_leadership()
         for client_id, name in _role_clients(await self._call("CLIENT LIST", "TYPE", "normal")):

@@ -4,6 +4,7 @@ from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
 from simpul_server.settings.redis_url import join
+from simpul_server.store.durability.persistence import Persistence, persistence_of
 from simpul_server.store.fence_format import generation_of
 
 UNASSIGNED = "127.0.0.1:0"
@@ -16,6 +17,9 @@ file."""
 LINK_ADVICE = "If this lasts, read its log, and check masterauth and tls-replication"
 """For a replica without a link. Only its log has the cause."""
 
+_LAST_SHARED_FORMAT = (7, 2)
+"""Valkey 7 and 8 write the format of this release of Redis. Neither product reads the other's later formats."""
+_FIRST_VALKEY_FORMAT = (9, 0)
 _NO_ID = "0" * 40
 _CONFIRMING_LAGS = ("0", "1")
 """An idle replica confirms once a second."""
@@ -79,6 +83,9 @@ class ServerView(NamedTuple):
     active_replicas: int = 0
     """How many replicas confirm its writes, or are getting a full copy from it."""
     has_sentinel: bool = False
+    persistence: Persistence = Persistence()
+    fsyncs_always: bool = False
+    """Whether it is known to have `appendfsync always`."""
 
     @property
     def is_primary(self) -> bool:
@@ -93,9 +100,17 @@ class ServerView(NamedTuple):
         return tuple(filter(None, (self.replication_id, self.earlier_replication_id)))
 
     @property
-    def release(self) -> tuple[int, ...]:
-        """The major and minor version. A server may be unable to load a full copy from a later release."""
-        return tuple(int(part) for part in self.version.rpartition(" ")[2].split(".")[:2] if part.isdecimal())
+    def copy_format(self) -> tuple[int, ...]:
+        """The major and minor version of the release whose format its full copies have."""
+        product, _, number = self.version.partition(" ")
+        release = tuple(int(part) for part in number.split(".")[:2] if part.isdecimal())
+        return _LAST_SHARED_FORMAT if product == "valkey" and release < _FIRST_VALKEY_FORMAT else release
+
+    def can_load_copy_of(self, source: "ServerView") -> bool:
+        """False if that is in doubt: some later releases have kept the format."""
+        is_same_product = self.version.partition(" ")[0] == source.version.partition(" ")[0]
+        is_known_kind = is_same_product or source.copy_format <= _LAST_SHARED_FORMAT
+        return is_known_kind and self.copy_format >= source.copy_format
 
 
 class LeaderNotice(NamedTuple):
@@ -110,11 +125,17 @@ class LeaderNotice(NamedTuple):
 
 
 def view_of(
-    address: str, info: Mapping[str, str], marks: Marks, *, refuses_writes_for_disk: bool, has_sentinel: bool
+    address: str,
+    info: Mapping[str, str],
+    marks: Marks,
+    *,
+    refuses_writes_for_disk: bool,
+    has_sentinel: bool,
+    fsyncs_always: bool = False,
 ) -> ServerView:
     """`info` has the fields of INFO. Raises KeyError if one is missing that a group needs."""
     product = "valkey" if "valkey_version" in info else "redis"
-    is_loading = info.get("loading") == "1"
+    is_loading, persistence = info.get("loading") == "1", persistence_of(info)
     lines = (value for name, value in info.items() if name.startswith("slave") and ",state=" in value)
     replicas = [dict(field.partition("=")[::2] for field in line.split(",")) for line in lines]
     recipients = (replica for replica in replicas if replica["state"] != "online")
@@ -136,9 +157,13 @@ def view_of(
         awaits_copy=is_loading or info.get("master_sync_in_progress") == "1",
         copy_recipients=tuple(join(replica.get("ip", "").lower(), replica.get("port", "")) for replica in recipients),
         is_backup=info.get("slave_priority") == "0",
-        has_disk_failed=refuses_writes_for_disk or info.get("aof_last_write_status") == "err",
+        has_disk_failed=(
+            refuses_writes_for_disk or info.get("aof_last_write_status") == "err" or persistence.has_rewrite_failed
+        ),
         active_replicas=sum(map(_is_active, replicas)),
         has_sentinel=has_sentinel,
+        persistence=persistence,
+        fsyncs_always=fsyncs_always,
     )
 
 

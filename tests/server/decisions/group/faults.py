@@ -35,7 +35,11 @@ def faults(world: World) -> Iterator[Event]:
     if world.backup_log not in (None, world.log) and not world.is_loss_accepted():
         yield "the nodes start from an old log", partial(_with_old_log, world)
     if all(server.is_up for server in world.servers):
-        yield "the power fails", lambda: _restarted_nodes(world._replace(servers=tuple(map(_stopped, world.servers))))
+        yield "the power fails", partial(_without_power, world)
+        if world.log.is_generation_new and not world.servers[0].fsyncs_always:
+            yield "the power fails, and the disks lose the new generation", partial(_without_new_generation, world)
+    if _waits_for_servers(world):
+        yield "the grace period ends", lambda: world._replace(is_grace_over=True)
     if world.has_used_primary:
         yield "all nodes restart", partial(_restarted_nodes, world)
 
@@ -47,8 +51,28 @@ def _is_unchosen_primary(world: World, server: Server) -> bool:
     return world.log.state.group is None and primary is not None and primary.run_id.startswith(server.address)
 
 
+def _waits_for_servers(world: World) -> bool:
+    primary = world.accepted_primary(world.log)
+    lacks_primary = primary is None or not primary.responds
+    return lacks_primary and not world.is_grace_over and not all(server.responds for server in world.servers)
+
+
 def _restarted_nodes(world: World) -> World:
-    return world._replace(in_flight=None, late=None, lagging_log=None, has_used_primary=False)
+    return world._replace(in_flight=None, late=None, lagging_log=None, has_used_primary=False, is_grace_over=False)
+
+
+def _without_power(world: World) -> World:
+    return _restarted_nodes(world._replace(servers=tuple(map(_stopped, world.servers))))
+
+
+def _without_new_generation(world: World) -> World:
+    """`appendfsync everysec` allows that, and the loss of the writes since."""
+    world = _without_power(world)
+    for server in world.servers:
+        if generation_in(server.data) == world.log.generation:
+            world = world.with_server(server._replace(data=_data_on(server.data, "old")))
+            world = world._replace(untraceable=world.untraceable | writes_in(server.data))
+    return world
 
 
 def _with_old_log(world: World) -> World:
@@ -57,6 +81,8 @@ def _with_old_log(world: World) -> World:
         backup_log=None,
         may_need_operator=True,
         untraceable=world.untraceable | world.acknowledged,
+        unknown_to_log=world.acknowledged,
+        given_up=frozenset(),  # the log has forgotten which copies it must keep
     )
 
 
@@ -66,18 +92,24 @@ def _faults_of(world: World, server: Server) -> Iterator[Event]:
     if not server.is_hidden:
         yield f"{name} is hidden from the leader", lambda: world.with_server(server._replace(is_hidden=True))
     if world.source_of(server) is not None:
-        yield f"{name} lags", lambda: world.with_server(server._replace(is_cut_off=True))
-        yield f"a full copy to {name} fails", lambda: world.overwritten(server._replace(data=(), is_cut_off=True))
+        lagging = server._replace(is_cut_off=True)
+        yield f"{name} lags", lambda: world.with_server(lagging)
+        yield f"a full copy to {name} fails", lambda: world.overwritten(_emptied(server))
+        yield f"{name} lags beyond the backlog", lambda: world.with_server(lagging._replace(needs_full_copy=True))
         if _can_start_with(server, "old"):
             yield f"{name} is made to copy a stale server", partial(_with_stale_copy, world, server)
     if world.in_flight is None and world.late is None and server.responds:
         yield from _orders(world, name)
 
 
+def _emptied(server: Server) -> Server:
+    return server.saved()._replace(data=(), is_cut_off=True, needs_full_copy=True)
+
+
 def _with_stale_copy(world: World, server: Server) -> World:
     """Its process and this cluster's mark stay. The model keeps what it had as a detached volume."""
     ids = {"replication_id": "stale", "earlier_replication_id": "", "offset": server.offset + 1}
-    stale = server._replace(data=_data_on(server.data, "old"), detached=server.data, is_cut_off=True, **ids)
+    stale = server.saved()._replace(data=_data_on(server.data, "old"), detached=server.data, is_cut_off=True, **ids)
     return world.with_server(stale)._replace(may_need_operator=True)
 
 
@@ -120,13 +152,15 @@ def repairs(world: World) -> Iterator[Event]:
 
 
 def _stopped(server: Server) -> Server:
-    return server._replace(is_up=False, is_hidden=False, is_cut_off=False)
+    return server.saved()._replace(data=server.on_disk, is_up=False, is_hidden=False, is_cut_off=False)
 
 
 def _can_start_with(server: Server, disk: str) -> bool:
     if disk == "detached":
         return server.detached is not None
-    return disk == "current" or (server.detached is None and _data_on(server.data, disk) != server.data)
+    if disk == "unflushed" and server.fsyncs_always:
+        return False
+    return disk == "current" or (server.detached is None and _data_on(server.on_disk, disk) != server.on_disk)
 
 
 def _data_on(data: Data, disk: str) -> Data:
@@ -141,10 +175,13 @@ def _data_on(data: Data, disk: str) -> Data:
 
 
 def _started(world: World, server: Server, disk: str) -> World:
+    server = server._replace(data=server.on_disk)
     data = server.detached if disk == "detached" else _data_on(server.data, disk)
     detached = {"old": server.data, "empty": server.data, "detached": None}.get(disk, server.detached)
-    if disk in ("unflushed", "snapshot", "detached"):
-        world = world._replace(untraceable=world.untraceable | (writes_in(server.data) - writes_in(data)))
+    if disk in ("unflushed", "snapshot", "detached") or (disk != "current" and world.log.is_generation_new):
+        world = world._replace(
+            untraceable=world.untraceable | ((writes_in(server.data) | world.acknowledged) - writes_in(data))
+        )
     world = world._replace(may_need_operator=world.may_need_operator or disk != "current")
     return world.with_server(server.restarted(data)._replace(detached=detached))
 
@@ -152,8 +189,8 @@ def _started(world: World, server: Server, disk: str) -> World:
 # Where histories begin
 
 
-def _unassigned(count: int = 3) -> tuple[Server, ...]:
-    return tuple(Server(address).restarted(()) for address in ADDRESSES[:count])
+def _unassigned(count: int = 3, *, fsyncs_always: bool = False) -> tuple[Server, ...]:
+    return tuple(Server(address, fsyncs_always=fsyncs_always).restarted(()) for address in ADDRESSES[:count])
 
 
 def _serving(world: World) -> World:
@@ -195,6 +232,8 @@ def _with_backup_replica() -> World:
 STARTS: dict[str, Callable[[], World]] = {
     "in sync": lambda: _serving(World(_unassigned())),
     "one replica lags": lambda: _with_lagging_replica(_serving(World(_unassigned()))),
+    "appendfsync always": lambda: _serving(World(_unassigned(fsyncs_always=True))),
+    "empty servers": lambda: World(_unassigned()),
     "two servers": lambda: _serving(World(_unassigned(2), minimum=0)),
     "minimum 0": lambda: _serving(World(_unassigned(), minimum=0)),
     "priority 0": _with_backup_replica,

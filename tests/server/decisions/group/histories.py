@@ -39,8 +39,10 @@ class _Visit(NamedTuple):
             if self.steps > _STEPS_MAX:
                 raise Violation("the recovery never ends")
             world = happen()
-            if world is None and not any(repairs(self.world)):
-                self.world.require_recovery()
+            if world is None:
+                self.world.require_service()
+                if not any(repairs(self.world)):
+                    self.world.require_recovery()
         except Violation as violation:
             raise Violation(f"{violation}, after:\n{_story(_Visit(self.world, self, description))}") from None
         return world and _Visit(_normalized(world, is_event=bool(description)), self, description, self.steps + 1)

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from simpul_server.decisions.leader.group.core import choice, first_sets, roles, triggers
+from simpul_server.decisions.leader.group.core import choice, disks, first_sets, roles, triggers
 from simpul_server.decisions.leader.group.core.no_choice import NoChoice
 from simpul_server.decisions.leader.group.core.observation import Observation
 from simpul_server.decisions.replicated import rules
@@ -25,6 +25,7 @@ from simpul_server.decisions.replicated.commands import (
     Replica,
 )
 from simpul_server.decisions.replicated.state import Generation, GroupState, State
+from simpul_server.store.durability.persistence import Persistence
 from simpul_server.store.topology.group_view import UNASSIGNED, Progress, ServerView
 
 ADDRESSES = ("a", "b", "c")
@@ -66,6 +67,19 @@ class Server(NamedTuple):
     owner: str = ""
     detached: Data | None = None
     """A volume that it had before, and that may come back."""
+    old_file: Data | None = None
+    """What its disk has, from a full copy until the rewrite of its append-only file ends."""
+    needs_full_copy: bool = False
+    is_copy_unnoticed: bool = False
+    """Whether it got that copy by itself as a member of the set, and the leader has not probed it since."""
+    fsyncs_always: bool = False
+
+    @property
+    def on_disk(self) -> Data:
+        return self.data if self.old_file is None else self.old_file
+
+    def saved(self) -> "Server":
+        return self._replace(old_file=None, is_copy_unnoticed=False)
 
     @property
     def run_id(self) -> str:
@@ -81,7 +95,8 @@ class Server(NamedTuple):
 
     def restarted(self, data: Data) -> "Server":
         """Without the ids and the offset of its stream, which an append-only file does not keep."""
-        started = self._replace(data=data, follows=UNASSIGNED, starts=self.starts + 1, promotions=0, is_up=True)
+        loaded = self.saved()._replace(data=data, needs_full_copy=False)
+        started = loaded._replace(follows=UNASSIGNED, starts=self.starts + 1, promotions=0, is_up=True)
         return started._replace(
             replication_id=started.run_id, earlier_replication_id="", offset=0, has_backlog=False, is_cut_off=False
         )
@@ -101,16 +116,27 @@ class Server(NamedTuple):
             earlier_replication_id=self.replication_id,
         )
 
+    def can_continue(self, source: "Server") -> bool:
+        """Whether it needs no full copy."""
+        is_behind = self.data == source.data[: len(self.data)]
+        is_same_stream = self.replication_id == source.replication_id
+        is_earlier_stream = self.replication_id == source.earlier_replication_id and is_behind
+        return (is_same_stream or is_earlier_stream) and not self.needs_full_copy
+
     def copy_of(self, source: "Server") -> "Server":
         """It keeps its earlier id only if the source can continue its stream."""
-        if self.replication_id == source.replication_id:
-            earlier_id = self.earlier_replication_id
-        elif self.replication_id == source.earlier_replication_id and self.data == source.data[: len(self.data)]:
-            earlier_id = self.replication_id
-        else:
-            earlier_id = ""
-        ids = {"replication_id": source.replication_id, "earlier_replication_id": earlier_id}
-        return self._replace(data=source.data, offset=source.offset, owner=source.owner, has_backlog=True, **ids)
+        earlier_id = (
+            self.earlier_replication_id if self.replication_id == source.replication_id else self.replication_id
+        )
+        return self._replace(
+            data=source.data,
+            offset=source.offset,
+            owner=source.owner,
+            has_backlog=True,
+            needs_full_copy=False,
+            replication_id=source.replication_id,
+            earlier_replication_id=earlier_id if self.can_continue(source) else "",
+        )
 
 
 @lru_cache(maxsize=1 << 16)
@@ -128,6 +154,8 @@ def view_of(server: Server) -> ServerView:
         progress=Progress(generation, len(writes_in(server.data)) if generation else 0),
         owner=server.owner,
         is_backup=server.is_backup and bool(server.follows),
+        persistence=Persistence(is_rewriting=server.old_file is not None),
+        fsyncs_always=server.fsyncs_always,
     )
 
 
@@ -154,6 +182,10 @@ class Log(NamedTuple):
     @property
     def members(self) -> tuple[Replica, ...]:
         return self.in_sync[0].replicas if self.in_sync else ()
+
+    @property
+    def is_generation_new(self) -> bool:
+        return any(in_sync.saved_generation is not None for in_sync in self.in_sync)
 
 
 @lru_cache(maxsize=1 << 16)
@@ -185,12 +217,15 @@ class World(NamedTuple):
     """That of a node which has missed the latest generation, and still writes."""
     backup_log: Log | None = None
     has_used_primary: bool = True
+    is_grace_over: bool = False
     is_write_due: bool = True
     """Nodes write once after each fault and each step. More writes would show nothing new."""
     acknowledged: frozenset[str] = frozenset()
     untraceable: frozenset[str] = frozenset()
     """The writes that a server has lost within its generation, as in a crash before an fsync. After the log was set
     back, any write may be missing from a server that it names as complete."""
+    unknown_to_log: frozenset[str] = frozenset()
+    """Those that were acknowledged before the log was set back."""
     given_up: frozenset[str] = frozenset()
     """Those that the primary may lack, but whose last copy must stay."""
     may_need_operator: bool = False
@@ -205,7 +240,7 @@ class World(NamedTuple):
     @property
     def observed(self) -> Observation:
         views = tuple(view_of(server) for server in self.servers if server.responds)
-        return Observation(ADDRESSES[: len(self.servers)], views, self.has_used_primary)
+        return Observation(ADDRESSES[: len(self.servers)], views, self.has_used_primary, (), self.is_grace_over)
 
     def source_of(self, server: Server) -> Server | None:
         """The server that feeds this one: a primary, or a replica that is fed by one."""
@@ -231,10 +266,12 @@ class World(NamedTuple):
         """The world after the next step; None if nothing is left to do. Raises Violation.
 
         Redis copies before the leader acts, as polling cannot prevent that. A replica that lags gives the other order.
+        A rewrite ends only when the leader has nothing left to do.
         """
         if self.in_flight is not None:
             return self._replace(in_flight=None).delivered(self.in_flight)
-        steps = (self._write, self._copy, self._fail_over, self._begin_generation, self._fence, self._keep_in_sync)
+        leader = (self._fail_over, self._begin_generation, self._fence, self._keep_in_sync)
+        steps = (self._write, self._copy, *leader, self._end_rewrite, self._settle_generation)
         return next((world for step in steps if (world := step()) is not None), None)
 
     def delivered(self, message) -> "World":
@@ -264,7 +301,7 @@ class World(NamedTuple):
 
     def _write_to(self, primary: Server, log: Log) -> "World":
         """Only the replicas that have kept up get the write. It is acknowledged if the whole in-sync set has it."""
-        if len(log.members) < self.minimum:
+        if len(disks.counted_members(log.state)) < self.minimum:
             return self
         write = f"{primary.replication_id}:{primary.offset}"
         copies = [replica for replica in self.replicas_of(primary) if replica.data == primary.data]
@@ -273,10 +310,20 @@ class World(NamedTuple):
             world = world.with_server(server._replace(data=(*server.data, write), offset=server.offset + 1))
         if not {member.address for member in log.members} <= {replica.address for replica in copies}:
             return world
-        world = world._replace(acknowledged=world.acknowledged | {write})
+        members = (self.at(member.address) for member in log.members)
+        world = world._with_acknowledged(write, [primary, *members])
         if (serving := world.accepted_primary(world.log)) and serving.address != primary.address:
             raise Violation(f"{primary.address} acknowledged a write after {serving.address} had replaced it")
         return world
+
+    def _with_acknowledged(self, write: str, servers: list[Server]) -> "World":
+        """`servers` have confirmed it, so it must be on their disks, unless the log counts one of them by mistake."""
+        unsaved = [server for server in servers if server.old_file is not None]
+        for server in unsaved:
+            if not (server.is_copy_unnoticed or self.unknown_to_log):
+                raise Violation(f"an acknowledged write is not on the disk of {server.address}")
+        untraceable = self.untraceable | {write} if unsaved else self.untraceable
+        return self._replace(acknowledged=self.acknowledged | {write}, untraceable=untraceable)
 
     def _fail_over(self) -> "World | None":
         """The leader's pass. It takes every silent primary for dead."""
@@ -305,11 +352,11 @@ class World(NamedTuple):
             return None
 
     def proposing(self, command: ChoosePrimary) -> "World":
-        if not command.may_miss_writes:
-            return self._replace(in_flight=command)
-        # A leader that cannot trust its log takes an old primary's last, unacknowledged writes for missed ones.
-        may_need_operator = self.may_need_operator or command.choice.is_complete
-        return self._without_hidden_losses(command)._replace(in_flight=command, may_need_operator=may_need_operator)
+        world = self._within_stated_limits(command)._replace(in_flight=command)
+        # The last, unacknowledged writes of an absent primary look like missed ones, if the log may be outdated or the
+        # other disks may have lost some.
+        is_in_doubt = command.choice.is_complete or (self.is_grace_over and not self.servers[0].fsyncs_always)
+        return world._replace(may_need_operator=self.may_need_operator or (command.may_miss_writes and is_in_doubt))
 
     def _change_role(self) -> "World | None":
         for view, follows in roles.next_changes(self.observed.views, self.log.state):
@@ -322,8 +369,34 @@ class World(NamedTuple):
             if source is not None and not source.has_backlog:
                 return self.with_server(source.with_backlog())
             if source is not None and (copied := server.copy_of(source)) != server:
+                is_member = any(member.run_id == server.run_id for member in disks.counted_members(self.log.state))
+                is_same_stream = all(source.replication_id == in_sync.replication_id for in_sync in self.log.in_sync)
+                if not server.can_continue(source):
+                    copied = copied._replace(old_file=server.on_disk, is_copy_unnoticed=is_member and is_same_stream)
                 return self.overwritten(copied)
         return None
+
+    def _end_rewrite(self) -> "World | None":
+        return next((self.with_server(server.saved()) for server in self.servers if server.old_file is not None), None)
+
+    def _settle_generation(self) -> "World | None":
+        """The leader records that the fence has had the time to reach the disks."""
+        primary = self.accepted_primary(self.log)
+        if primary is None or not primary.responds or not self.log.is_generation_new:
+            return None
+        settled = msgspec.structs.replace(self.log.in_sync[0], saved_generation=None)
+        return self._proposing_set(settled)
+
+    def _proposing_set(self, in_sync: InSync) -> "World | None":
+        command = KeepInSync(self.log.generation, self.log.index, (in_sync,))
+        if isinstance(self.late, KeepInSync) or (in_sync,) == self.log.in_sync or self.log.applied(command) == self.log:
+            return None
+        return self._replace(in_flight=command)
+
+    def has_data_on_disk(self, server: Server) -> bool:
+        view = view_of(server)
+        is_proven = disks.has_data_on_disk(view.run_id, view.replication_ids, view.persistence, self.log.state)
+        return server.responds and is_proven
 
     def _begin_generation(self) -> "World | None":
         state = self.log.state
@@ -334,7 +407,9 @@ class World(NamedTuple):
             or self.accepted_primary(self.log) == primary
         ):
             return None
-        replicas = tuple(map(_member, self.replicas_of(primary)))
+        if not self.has_data_on_disk(primary):
+            return None
+        replicas = tuple(map(_member, filter(self.has_data_on_disk, self.replicas_of(primary))))
         sets = first_sets.first_sets([InSync(primary.run_id, primary.replication_id, replicas, self.minimum)], state)
         if sets is None:
             return None
@@ -344,7 +419,7 @@ class World(NamedTuple):
         if log == self.log:
             return None
         world = self._replace(log=log, lagging_log=self.log if self.log.primary else None, has_used_primary=True)
-        return world.taken_over_by(primary)
+        return world._replace(is_grace_over=False).taken_over_by(primary)
 
     def _fence(self) -> "World | None":
         primary = self.accepted_primary(self.log)
@@ -358,28 +433,37 @@ class World(NamedTuple):
         return world._replace(is_write_due=True)
 
     def _keep_in_sync(self) -> "World | None":
-        """A replica that has caught up joins, and is complete one step later. One that lags leaves."""
+        """A replica that has caught up and saved its copy joins, and is then complete. One that lags leaves."""
         primary = self.accepted_primary(self.log)
         if primary is None or not primary.responds or isinstance(self.late, KeepInSync):
             return None
-        before = {member.address: member for member in self.log.members}
+        counted = {member.address: member for member in disks.counted_members(self.log.state)}
+        complete_soon = {member.run_id for member in self.log.members}
         replicas = []
         for server in self.replicas_of(primary):
-            member = before.get(server.address)
-            if member is not None and not server.responds:
-                replicas.append(member)
-            elif server.data == primary.data:
-                is_known = member is not None and member.run_id == server.run_id
-                replicas.append(msgspec.structs.replace(_member(server), is_complete=is_known))
+            if server.address in counted and not server.responds:
+                replicas.append(counted[server.address])
+            elif server.data == primary.data and self.has_data_on_disk(server) and not server.is_copy_unnoticed:
+                replicas.append(msgspec.structs.replace(_member(server), is_complete=server.run_id in complete_soon))
+        staying = []
         if len(replicas) < self.minimum:
-            replicas += [member for member in before.values() if all(member.address != r.address for r in replicas)]
-        in_sync = InSync(primary.run_id, primary.replication_id, tuple(replicas), self.minimum)
-        command = KeepInSync(self.log.generation, self.log.index, (in_sync,))
-        if (in_sync,) == self.log.in_sync or self.log.applied(command) == self.log:
-            return (
-                None if self.has_used_primary or self.log.state.is_promoting else self._replace(has_used_primary=True)
-            )
-        return self._replace(in_flight=command)
+            staying = [member for member in self.log.members if all(member.address != r.address for r in replicas)]
+        in_sync = InSync(
+            primary.run_id,
+            primary.replication_id,
+            (*replicas, *staying),
+            self.minimum,
+            is_below_minimum=not all(member.address in counted and self._only_lags(member) for member in staying),
+            saved_generation=self.log.in_sync[0].saved_generation,
+        )
+        if world := self._proposing_set(in_sync):
+            return world
+        return None if self.has_used_primary or self.log.state.is_promoting else self._replace(has_used_primary=True)
+
+    def _only_lags(self, member: Replica) -> bool:
+        server = self.at(member.address)
+        is_connected = server.is_up and server.run_id == member.run_id and server.follows not in ("", UNASSIGNED)
+        return is_connected and server.is_cut_off and not server.needs_full_copy
 
     # The invariants
 
@@ -411,29 +495,57 @@ class World(NamedTuple):
             raise Violation(f"{primary.address} became the primary without an acknowledged write that a server has")
         return self._replace(acknowledged=kept)
 
-    def _without_hidden_losses(self, command: ChoosePrimary) -> "World":
-        """The exceptions from the invariants. They need a write that a server has lost without a trace.
+    def _within_stated_limits(self, command: ChoosePrimary) -> "World":
+        """The only exceptions from the invariants, as in "What can still be lost" of docs/operate/replicas.md. Each
+        needs a write that a disk or the log has lost without a trace."""
+        chosen, lost = self.at(command.choice.address), self.acknowledged & self.untraceable
 
-        The leader does not wait for every server. So if such a write is only on one that is away, the new primary
-        lacks it. That server's copy must still stay, unless it runs and already replicates the chosen address: Redis
-        then copies the new primary by itself.
-        """
-        awaited = set()
-        if not command.choice.is_complete and self.log.state.group is not None:
-            awaited = {self.log.state.group.choice.address, *(member.address for member in self.log.members)}
-        known = (server for server in self.servers if server.responds or server.address in awaited)
-        hidden = (self.acknowledged & self.untraceable).difference(*(writes_in(server.data) for server in known))
-        following = (s for s in self.servers if s.is_up and s.is_hidden and s.follows == command.choice.address)
-        given_up = (self.given_up | hidden).difference(*(writes_in(server.data) for server in following))
-        return self._replace(acknowledged=self.acknowledged - hidden, given_up=given_up)
+        # 1. The write is only on a server or a volume that is away. The new primary lacks it, but that copy stays.
+        hidden = lost.difference(*(writes_in(server.data) for server in self._compared(command)))
+        given_up = self.given_up | hidden
+
+        # 2. That server runs, and replicates another one. Redis then copies the new primary by itself.
+        following = (s for s in self.servers if s.is_up and s.is_hidden and s.follows not in ("", UNASSIGNED))
+        given_up = given_up.difference(*(writes_in(server.data) for server in following))
+
+        # 3. The grace period is over, and the others fsync always. The write is taken for an unacknowledged one.
+        if self.is_grace_over and chosen.fsyncs_always:
+            given_up -= hidden
+
+        # 4. The log is from a backup, and names a replica as complete that is not.
+        overlooked = frozenset()
+        if command.choice.is_complete and self.has_used_primary:
+            overlooked = self.unknown_to_log - writes_in(chosen.data)
+        return self._replace(acknowledged=self.acknowledged - hidden - overlooked, given_up=given_up - overlooked)
+
+    def _compared(self, command: ChoosePrimary) -> list[Server]:
+        """The servers whose data a choice must take into account: those that respond, and those it must wait for."""
+        awaited, group = set(), self.log.state.group
+        if group is not None and not (command.choice.is_complete or self.is_grace_over):
+            awaited = {group.choice.address, *(member.address for member in self.log.members)}
+        return [server for server in self.servers if server.responds or server.address in awaited]
 
     def require_recovery(self) -> None:
         """Call this when every fault has ended, and no step is left. Staying down would satisfy the invariants."""
-        if self.may_need_operator or all(generation_in(server.data) < self.log.generation for server in self.servers):
-            return  # the latter: the generation had begun, and all servers restarted before one had its fence
         complete = {member.run_id for member in self.log.members if member.is_complete}
-        if self.accepted_primary(self.log) is None or len(complete) < len(self.servers) - 1:
+        is_recovered = self.accepted_primary(self.log) is not None and len(complete) == len(self.servers) - 1
+        if not (is_recovered or self.may_need_operator):
             raise Violation("the group has not recovered")
+
+    def require_service(self) -> None:
+        """Call this when no step is left. After the grace period, a stopped server may be waited for only if none of
+        the others is known to have every acknowledged write."""
+        state = self.log.state
+        running = [server for server in self.servers if server.is_up]
+        is_disturbed = self.late is not None or any(server.is_hidden or server.is_cut_off for server in running)
+        if not self.is_grace_over or self.may_need_operator or is_disturbed or len(running) <= self.minimum:
+            return
+        holders = {member.address for member in self.log.members if member.is_complete}
+        if state.group is not None and not state.is_promoting:
+            holders.add(state.group.choice.address)
+        is_holder_back = any(server.address in holders and server.data for server in running)
+        if is_holder_back and self.accepted_primary(self.log) is None:
+            raise Violation("the group waits for a server that it does not need")
 
     def settled(self) -> "World":
         world = self
@@ -448,5 +560,4 @@ def _identity(primary: Server) -> AcceptedPrimary:
 
 
 def _member(server: Server) -> Replica:
-    """The leader knows the run id only of a replica that it reaches."""
-    return Replica(server.address, server.run_id if server.responds else "")
+    return Replica(server.address, server.run_id)

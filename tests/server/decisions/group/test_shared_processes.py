@@ -46,7 +46,7 @@ def test_former_address_of_the_primary_does_not_let_a_sibling_stand_in_for_it():
         views=(first, last._replace(address=PRIMARY.address), last),
         unlisted_addresses=(PRIMARY.address,),
     )
-    with pytest.raises(NoChoice, match="Bring back renamed:6379"):
+    with pytest.raises(NoChoice, match="renamed:6379 may have a better copy"):
         choice.next_primary(observed, STATE)
 
 

@@ -22,6 +22,7 @@ from collections.abc import Callable
 from math import inf
 
 from simpul_server.decisions.leader.group.core import choice, roles, triggers
+from simpul_server.decisions.leader.group.core.disks import in_sync_run_ids
 from simpul_server.decisions.leader.group.core.eligibility import eligible_run_ids, has_own_data
 from simpul_server.decisions.leader.group.core.no_choice import NoChoice, OwnedByAnother, require_no_other_owner
 from simpul_server.decisions.leader.group.core.triggers import Trigger
@@ -249,13 +250,13 @@ class Failover:
 
     async def _publish_owner(self) -> None:
         """Writes this cluster's id into the primary as the group's *owner*, so that no other cluster changes its roles.
-        It also writes the run ids of the servers that could be promoted, for readiness probes."""
+        It also writes the run ids of the servers that are in sync, for readiness probes."""
         state = self._state
         primary = roles.chosen_view(self.watch.observed.views, state)
         if primary is None or not primary.is_primary:
             return
         require_no_other_owner([primary], state)
-        in_sync = " ".join(sorted(eligible_run_ids(state)))
+        in_sync = " ".join(sorted(in_sync_run_ids(state)))
         if not state.is_promoting and (primary.owner, primary.published_in_sync) != (state.cluster_id, in_sync):
             await self.watch.publish_owner(primary, in_sync)
 

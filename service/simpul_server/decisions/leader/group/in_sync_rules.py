@@ -3,18 +3,23 @@
 from collections.abc import Collection, Iterable
 
 from simpul_server.decisions.leader.group.core.first_sets import first_sets
+from simpul_server.decisions.leader.group.disk_watch import DiskWatch
 from simpul_server.decisions.leader.replica_watch import ReplicaWatch
 from simpul_server.decisions.replicated.commands import InSync, Replica
 from simpul_server.decisions.replicated.state import State
-from simpul_server.settings.redis_url import RedisUrl
-from simpul_server.store.durability.replica_probe import Probe
+from simpul_server.store.connection.link import Link
+from simpul_server.store.durability.replica_probe import Probe, ReplicaProber
 from simpul_server.store.durability.replication import Replication
-from simpul_server.store.topology.group import default_minimum
+from simpul_server.store.topology.group import Group, default_minimum
 
 
 class GroupInSyncRules:
-    def __init__(self, url: RedisUrl) -> None:
-        self.default_minimum = default_minimum(url)
+    def __init__(self, group: Group) -> None:
+        self.default_minimum = default_minimum(group.url)
+        self._partition = group.partition
+
+    def disk_rule(self, link: Link, prober: ReplicaProber) -> DiskWatch:
+        return DiskWatch(link, prober, self._partition)
 
     def possible_successors(
         self, watched: ReplicaWatch, now: float, replication: Replication, members: Iterable[Replica]

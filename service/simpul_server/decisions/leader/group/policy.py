@@ -21,7 +21,7 @@ from simpul_server.store.topology.group_view import LeaderNotice
 class GroupPolicy:
     def __init__(self, member: Member, group: Group, node_statuses: NodeStatuses, *, failover_s: float) -> None:
         self.node_rules = GroupNodeRules(group)
-        self.in_sync_rules = GroupInSyncRules(group.url)
+        self.in_sync_rules = GroupInSyncRules(group)
         self._machine = member.machine
         self._misplaced = MisplacedLeaderCheck(member.runner, member.machine, node_statuses)
         self.disagreement = self._misplaced.disagreement

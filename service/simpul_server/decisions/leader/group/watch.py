@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from math import inf
 from typing import Any
 
-from simpul_server.decisions.leader.group.core.observation import Observation
+from simpul_server.decisions.leader.group.core.observation import GRACE_S, Observation
 from simpul_server.decisions.leader.group.core.roles import RoleChange
 from simpul_server.decisions.leader.group.core.triggers import Contact
 from simpul_server.decisions.leader.group.lasting_refusal import LastingRefusal
@@ -55,6 +55,9 @@ class Watch:
         self._cluster_id = cluster_id
         self._confirm_leadership = confirm_leadership
         self._servers: dict[str, _Server] = {}
+        self._responding: frozenset[str] = frozenset()
+        """The run ids of the servers that responded to the last `refresh`."""
+        self._responding_since_s = steady_s()
 
     def close(self) -> None:
         for address in list(self._servers):
@@ -75,8 +78,13 @@ class Watch:
         ready = tuple(view for view in views if view is not None and not view.is_loading)
         group = self._group
         unlisted = tuple(address for address in group.addresses if address not in group.url.seeds)
+        is_unchanged = self._responding == {view.run_id for view in ready}
         return Observation(
-            group.addresses, ready, has_used_primary=group.link.connects > 0, unlisted_addresses=unlisted
+            group.addresses,
+            ready,
+            has_used_primary=group.link.connects > 0,
+            unlisted_addresses=unlisted,
+            is_grace_over=is_unchanged and steady_s() - self._responding_since_s >= GRACE_S,
         )
 
     def contact(self, address: str) -> Contact:
@@ -121,6 +129,9 @@ class Watch:
             if server.request is None or server.request.done():
                 requests.append(self._start(address, self._read(address, server)))
         await _wait_briefly(requests)
+        responding = frozenset(view.run_id for view in self.observed.views)
+        if responding != self._responding:
+            self._responding, self._responding_since_s = responding, steady_s()
 
     async def refresh_patiently(self) -> None:
         """The same, but waits longer for servers that have neither responded nor failed yet, as after an election."""

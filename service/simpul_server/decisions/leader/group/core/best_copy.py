@@ -1,15 +1,21 @@
 """Chooses the primary if no server is eligible, as after a power cut.
 
 Every server then has a new run id, and has loaded some state from its disk. The *best copy* is the one with the most
-progress. A silent server may have more, so the leader waits for it.
+progress. It has every acknowledged write if a *holder* is among those that are compared: the old primary, or a replica
+that was complete.
+
+The leader still waits for the other holders during a *grace period*. One of them may have a second more, with
+`appendfsync everysec`, or the volume of the first may be a snapshot.
 """
 
+from simpul_server.decisions.leader.group.core.disks import saved_generation
 from simpul_server.decisions.leader.group.core.eligibility import (
     is_eligible,
     is_log_outdated,
     is_newer_than_log,
     is_owned_by_another,
     is_self_appointed,
+    minimum_of,
 )
 from simpul_server.decisions.leader.group.core.no_choice import (
     OVERRIDE,
@@ -20,9 +26,10 @@ from simpul_server.decisions.leader.group.core.no_choice import (
     require_no_other_owner,
 )
 from simpul_server.decisions.leader.group.core.observation import (
+    GRACE_S,
     Observation,
     absent_of,
-    with_current_data,
+    loading_rank,
     with_own_data,
     without_former_names,
 )
@@ -31,84 +38,153 @@ from simpul_server.store.topology.group_view import START_OPTION, ServerView
 
 
 def best_copy(observed: Observation, state: State) -> ServerView:
-    """All that were eligible have restarted or are silent. A silent one may have writes that no other server has.
-    So may a replica that was joining the set, because writes waited for it."""
+    """Raises NoChoice."""
     observed = without_former_names(observed)
     own = with_own_data(observed.views, state)
     if all(is_owned_by_another(view, state) for view in own):
         require_no_other_owner(observed.views, state)  # as after a restore of that cluster's backup
-    current = {view.address for view in with_current_data(observed, state)}
-    former = _formerly_eligible(observed, state)
-    joining = {replica.address for in_sync in state.in_sync for replica in in_sync.replicas} & set(observed.addresses)
-    # Unless a formerly eligible server is known to be back with current data, any server may have the best copy.
-    needed = (former | joining) if former & current else observed.addresses
-    if absent := absent_of(observed, needed):
-        raise NoChoice(
-            f"no server that responds is known to have all acknowledged writes. Bring back {listed(absent)}. {OVERRIDE}"
-        )
+    if awaited := awaited_servers(observed, state):
+        _require_that_none_is_needed(awaited, observed, state)
     require_distinct_servers(observed)
-    _require_kept_data(observed, state, former, current)
+    if not (_is_holder_back(observed, state) or _has_chosen_kept_data(observed, state)):
+        # If the holders have empty volumes by mistake, promoting an outdated replica would overwrite the right ones.
+        outdated = (_all_holders(observed, state) or set(observed.addresses)) - _current(observed, state)
+        raise NoChoice(
+            f"{listed(outdated)} came back without the latest generation, {state.generation}, so acknowledged writes "
+            f"may be missing: {describe_progress(observed.views)}. If a volume is empty or old, restore it. {OVERRIDE}"
+        )
     # If a server is still at the log's generation and another is beyond it, each may have writes that the other lacks.
     if is_log_outdated(own, state) and any(view.progress.generation == state.generation for view in own):
         raise NoChoice(
             f"the Raft log is older than some data, so the copies may have diverged: {describe_progress(own)}. "
             f"Restore the latest folders of the nodes. {OVERRIDE}"
         )
-    best = max(
-        own,
-        key=lambda view: (
-            view.progress,
-            not is_self_appointed(view, state),
-            not view.is_backup,
-            view.address in former,
-        ),
-    )
+    best = min(_with_most_progress(own), key=lambda view: _rank(view, observed, state))
     if is_self_appointed(best, state) and not is_newer_than_log(best, state):
         raise NoChoice(f"{best.address} has the best copy, but started as a primary. Restart it with {START_OPTION}")
     return best
 
 
-def _formerly_eligible(observed: Observation, state: State) -> set[str]:
-    """Their addresses; empty if those are not known for certain.
+def _with_most_progress(views: list[ServerView]) -> list[ServerView]:
+    most = max(view.progress for view in views)
+    return [view for view in views if view.progress == most]
 
-    The log has no address of the old primary during a promotion, and a replica may announce another address than
-    REDIS_URL has. An eligible server that was passed over shows that the log may be outdated.
+
+def _rank(view: ServerView, observed: Observation, state: State) -> tuple[object, ...]:
+    """The order among copies with equal progress, lowest first. No rounds are counted outside a group, so the copies of
+    a cluster that is entering one can differ all the same."""
+    is_no_holder = view.address not in _known_holders(observed, state)
+    may_lack_writes = is_no_holder and not view.progress.rounds
+    return is_self_appointed(view, state), view.is_backup, may_lack_writes, loading_rank(view, observed), is_no_holder
+
+
+# Absent servers
+
+
+def awaited_servers(observed: Observation, state: State) -> set[str]:
+    """The absent servers that may have a better copy.
+
+    If a holder is back, those are the other holders, and the replicas that were joining the set, because writes waited
+    for them too. Otherwise any server may have the best copy.
     """
-    if state.group is None or state.is_promoting:
-        return set()
-    if is_log_outdated(observed.views, state) or any(is_eligible(view, state) for view in observed.views):
-        return set()
-    addresses = {state.group.choice.address, *_complete_addresses(state)}
-    return addresses if addresses.issubset(observed.addresses) else set()
+    observed = without_former_names(observed)
+    holders = _all_holders(observed, state)
+    if not holders & _current(observed, state):
+        return absent_of(observed, observed.addresses)
+    members = {replica.address for in_sync in state.in_sync for replica in in_sync.replicas}
+    return absent_of(observed, holders | members.intersection(observed.addresses))
 
 
-def _complete_addresses(state: State) -> set[str]:
-    """The addresses that the complete replicas announce."""
-    return {replica.address for in_sync in state.in_sync for replica in in_sync.replicas if replica.is_complete}
-
-
-def _require_kept_data(observed: Observation, state: State, former: set[str], current: set[str]) -> None:
-    """Raises NoChoice unless a server that was eligible is sure to have come back with its volume.
-
-    Suppose that the eligible servers start with empty volumes by mistake. An outdated replica would have the best copy,
-    and promoting it would lose writes that the right volumes still have.
-
-    `current` are the addresses with data of the log's generation, and `former` is from `_formerly_eligible`. If
-    `former` is not known, counting is enough: if fewer servers are outdated than were eligible, an eligible one is
-    current.
-    """
-    assert state.group is not None  # noqa: S101 - otherwise it is the first start
-    choice, candidates = state.group.choice, former or set(observed.addresses)
-    own = {view.address: view for view in with_own_data(observed.views, state)}
-    # A complete replica at another address may be no server of the group, such as one that serves backups.
-    eligible_count = min(1 + len(_complete_addresses(state) & candidates), len(candidates))
-    is_one_current = len(candidates - current) < eligible_count
-    generation_at_choice, _ = choice.progress
-    least_generation = generation_at_choice if state.is_promoting else state.generation
-    has_chosen_kept_data = choice.address in own and own[choice.address].progress.generation >= least_generation
-    if not (is_one_current or has_chosen_kept_data):
+def _require_that_none_is_needed(awaited: set[str], observed: Observation, state: State) -> None:
+    """Raises NoChoice unless the others have every acknowledged write, and the grace period is over."""
+    have_files = all(view.persistence.has_file for view in with_own_data(observed.views, state))
+    if not (have_files and _is_holder_back(observed, state)) or is_log_outdated(observed.views, state):
         raise NoChoice(
-            f"{listed(candidates - current)} came back without the latest generation, {least_generation}, so "
-            f"acknowledged writes may be missing: {describe_progress(observed.views)}. If a volume is empty or old, "
-            f"restore it. {OVERRIDE}"
+            "no server that responds is known to have all acknowledged writes. "
+            f"Bring back {listed(awaited)}. {OVERRIDE}"
         )
+    if len(observed.views) <= minimum_of(state):
+        raise NoChoice(f"too few servers respond to accept writes. Bring back {listed(awaited)}")
+    if not observed.is_grace_over:
+        raise NoChoice(
+            f"{listed(awaited)} may have a better copy. The leader waits for {GRACE_S:g} s, and then goes on without it"
+        )
+
+
+def with_unconfirmed_writes(observed: Observation, state: State) -> set[str]:
+    """The awaited servers that may be ahead of the best copy without having an acknowledged write that it lacks.
+
+    The old primary usually is, by writes that it could no longer replicate. But if the others confirm before they
+    fsync, those writes look like ones that they have lost.
+    """
+    if state.group is None or not all(view.fsyncs_always for view in with_own_data(observed.views, state)):
+        return set()
+    awaited = awaited_servers(observed, state)
+    return awaited & {state.group.choice.address} if _is_last_primary_known(state) else awaited
+
+
+def _is_last_primary_known(state: State) -> bool:
+    """Whether the chosen address has made the latest writes on the disks. Soon after a choice, they may be those of
+    the primary before, whose address the log does not keep."""
+    return not state.is_promoting and saved_generation(state) == state.generation
+
+
+# The holders
+
+
+def _is_holder_back(observed: Observation, state: State) -> bool:
+    """Whether a holder responds with current data.
+
+    The log has no address of the old primary during a promotion. Counting then helps: if there are more holders than
+    servers without current data, a holder has it.
+    """
+    current = _current(observed, state)
+    holder_count = 1 + len(_complete_addresses(observed, state))
+    count_without_data = len(observed.addresses) - len(current)
+    return bool(_known_holders(observed, state) & current) or count_without_data < min(
+        holder_count, len(observed.addresses)
+    )
+
+
+def _has_chosen_kept_data(observed: Observation, state: State) -> bool:
+    """Whether the server that was chosen last still has the generation that it had then, or has been given since."""
+    assert state.group is not None  # noqa: S101 - otherwise it is the first start
+    choice, least_generation = state.group.choice, saved_generation(state)
+    if state.is_promoting:
+        least_generation, _ = choice.progress
+    own = with_own_data(observed.views, state)
+    return any(view.address == choice.address and view.progress.generation >= least_generation for view in own)
+
+
+def _current(observed: Observation, state: State) -> set[str]:
+    """The addresses of the servers whose volumes are neither empty nor from an earlier generation."""
+    own = with_own_data(observed.views, state)
+    return {view.address for view in own if view.progress.generation >= saved_generation(state)}
+
+
+def _known_holders(observed: Observation, state: State) -> set[str]:
+    """The addresses of the holders that the log names."""
+    if state.group is None or is_log_outdated(observed.views, state):
+        return set()
+    complete = _complete_addresses(observed, state)
+    return complete if state.is_promoting else complete | {state.group.choice.address}
+
+
+def _all_holders(observed: Observation, state: State) -> set[str]:
+    """The same, but empty if there may be further ones.
+
+    A replica may announce another address than REDIS_URL has. An eligible server that was passed over shows that the
+    log may be outdated.
+    """
+    holders = _known_holders(observed, state)
+    replicas = (replica for in_sync in state.in_sync for replica in in_sync.replicas)
+    announced = {replica.address for replica in replicas if replica.standing.is_complete}
+    are_all_listed = (holders | announced).issubset(observed.addresses)
+    is_log_trusted = not any(is_eligible(view, state) for view in observed.views)
+    return holders if are_all_listed and is_log_trusted and _is_last_primary_known(state) else set()
+
+
+def _complete_addresses(observed: Observation, state: State) -> set[str]:
+    """A complete replica at another address may be no server of the group, such as one that serves backups."""
+    replicas = (replica for in_sync in state.in_sync for replica in in_sync.replicas)
+    return {replica.address for replica in replicas if replica.standing.is_complete}.intersection(observed.addresses)

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterable
 
-from simpul_server.decisions.leader.group.core.best_copy import best_copy
+from simpul_server.decisions.leader.group.core.best_copy import awaited_servers, best_copy, with_unconfirmed_writes
+from simpul_server.decisions.leader.group.core.disks import saved_generation
 from simpul_server.decisions.leader.group.core.eligibility import (
     is_eligible,
     is_log_outdated,
@@ -14,12 +15,18 @@ from simpul_server.decisions.leader.group.core.observation import (
     Observation,
     absent_of,
     duplicates_in,
+    loading_rank,
     with_current_data,
     with_own_data,
 )
 from simpul_server.decisions.replicated.commands import Choice, ChoosePrimary
+from simpul_server.decisions.replicated.rules.generations import SKIPPED_TO_MAX
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import ServerView
+
+_SKIPPED_GENERATIONS = 100
+"""The log and the other volumes may all be from a backup, and an absent server may have later generations. Unless the
+new one is above them, that server would look like a replica that lags, and be overwritten."""
 
 
 def next_primary(observed: Observation, state: State) -> ServerView:
@@ -33,9 +40,11 @@ def next_primary(observed: Observation, state: State) -> ServerView:
 def best_server(observed: Observation, state: State) -> ServerView:
     """Like `next_primary`, but the result may be a backup, which only an operator may promote."""
     if state.group is None or not state.generation:
-        return first_primary(observed, state)
+        return first_primary(observed, state, least_generation=state.highest_generation)
     if state.is_promoting and state.group.choice.accepts_loss:
         raise NoChoice(f"the server that an operator chose was lost before it could serve. Bring it back. {OVERRIDE}")
+    if not saved_generation(state) and not with_own_data(observed.views, state):
+        return first_primary(observed, state, least_generation=0)  # no disk has got the very first fence
     view = best_eligible(observed, state) or best_copy(observed, state)
     require_no_other_owner([view], state)
     if len({other.run_id for other in observed.views}) <= minimum_of(state):
@@ -48,12 +57,24 @@ def best_server(observed: Observation, state: State) -> ServerView:
 def command_for(view: ServerView, observed: Observation, state: State, *, accepts_loss: bool = False) -> ChoosePrimary:
     """The decision that makes this server the primary. It has no effect if the log changes before it is applied."""
     is_complete = view in eligible_servers(observed, state)
-    choice = Choice(view.address, view.run_id, view.replication_id, view.progress, is_complete, accepts_loss)
     # The next generation must be above that of the data which is kept, and of all data that an operator gives up.
     kept_or_given_up = with_own_data(observed.views if accepts_loss else [view], state)
     highest_generation = max((other.progress.generation for other in kept_or_given_up), default=0)
+    unconfirmed_at = absent_of(observed, state.group.choice.unconfirmed_at if state.group else ())
+    if not (is_complete or accepts_loss) and awaited_servers(observed, state):  # the grace period is over
+        highest_generation = min(highest_generation + _SKIPPED_GENERATIONS, SKIPPED_TO_MAX - 1)
+        unconfirmed_at |= with_unconfirmed_writes(observed, state)
     # A log from a backup may call a server complete, although a copy that is missing now has later writes.
     may_miss_writes = not is_complete or (not observed.has_used_primary and _count_missing_copies(observed, state) > 0)
+    choice = Choice(
+        view.address,
+        view.run_id,
+        view.replication_id,
+        view.progress,
+        is_complete,
+        accepts_loss,
+        unconfirmed_at=tuple(sorted(unconfirmed_at)),
+    )
     return ChoosePrimary(
         state.generation,
         state.in_sync_index,
@@ -96,14 +117,20 @@ def _count_missing_copies(observed: Observation, state: State) -> int:
 
 
 def best_eligible(observed: Observation, state: State) -> ServerView | None:
-    return best_of(eligible_servers(observed, state))
+    return best_of(eligible_servers(observed, state), observed)
 
 
-def best_of(eligible: Iterable[ServerView]) -> ServerView | None:
-    """The oldest release comes first, because every other server can load its full copy. Then comes the highest
-    offset, because a server that is ahead of the new primary needs such a copy."""
+def best_of(eligible: Iterable[ServerView], observed: Observation) -> ServerView | None:
+    """A server whose full copy the others can load comes first. Then comes the highest offset, because a server
+    that is ahead of the new primary needs such a copy."""
     return min(
         eligible,
-        key=lambda view: (view.is_backup, view.has_disk_failed, view.release, -view.offset, view.address),
+        key=lambda view: (
+            view.is_backup,
+            view.has_disk_failed,
+            loading_rank(view, observed),
+            -view.offset,
+            view.address,
+        ),
         default=None,
     )

@@ -13,19 +13,22 @@ from simpul_server.decisions.leader.group.core.no_choice import (
     require_distinct_servers,
     require_no_other_owner,
 )
-from simpul_server.decisions.leader.group.core.observation import Observation, absent_of
+from simpul_server.decisions.leader.group.core.observation import Observation, absent_of, loading_rank
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import START_OPTION, UNASSIGNED, ServerView
 
 
-def first_primary(observed: Observation, state: State) -> ServerView:
-    """The log knows nothing about these servers, so it chooses only if that overwrites nothing."""
+def first_primary(observed: Observation, state: State, *, least_generation: int) -> ServerView:
+    """The log knows nothing about these servers, so it chooses only if that overwrites nothing. `least_generation`: the
+    one that the data must have, if the cluster has had data. Raises NoChoice."""
     require_no_other_owner(observed.views, state)
     if absent := absent_of(observed, observed.addresses):
         raise NoChoice(f"the first primary is chosen when all servers respond. Start {listed(absent)}. {OVERRIDE}")
     require_distinct_servers(observed)
     filled = [view for view in observed.views if view.has_keys]
-    candidates = sorted(filled or observed.views, key=lambda view: (view.is_backup, _first_rank(view), view.address))
+    candidates = sorted(filled or observed.views, key=lambda view: _rank(view, observed))
+    if view := _best_copy_of_adopted_group(candidates, state):
+        return view
     view = next((view for view in candidates if all(_is_copy_of(other, view, state) for other in filled)), None)
     if view is None:
         raise NoChoice(
@@ -36,16 +39,28 @@ def first_primary(observed: Observation, state: State) -> ServerView:
             f"{view.address} replicates {view.follows}. Add that server to REDIS_URL, or restart {view.address} with "
             f"{START_OPTION}"
         )
-    generation = state.highest_generation
-    if generation and not (has_own_data(view, state) and view.progress.generation >= generation):
+    if least_generation and not (has_own_data(view, state) and view.progress.generation >= least_generation):
         raise NoChoice(
-            f"no server has the data of generation {generation}: {describe_progress(observed.views)}. Correct "
+            f"no server has the data of generation {least_generation}: {describe_progress(observed.views)}. Correct "
             f"REDIS_URL, or restore the volume. {OVERRIDE}"
         )
     return view
 
 
-def _first_rank(view: ServerView) -> int:
+def _best_copy_of_adopted_group(candidates: list[ServerView], state: State) -> ServerView | None:
+    """If the data is that of an adopted cluster which managed these servers, its rounds show the best copy."""
+    is_adopted_group = all(view.cluster_id in state.adopted and view.owner == view.cluster_id for view in candidates)
+    if not is_adopted_group or len({view.cluster_id for view in candidates}) > 1:
+        return None
+    best = max(candidates, key=lambda view: view.progress)
+    return best if best.progress.generation >= state.highest_generation else None
+
+
+def _rank(view: ServerView, observed: Observation) -> tuple[object, ...]:
+    return view.is_backup, _rank_of_role(view), loading_rank(view, observed), view.address
+
+
+def _rank_of_role(view: ServerView) -> int:
     """The order of preference, lowest first: a primary that is in use, an unassigned server, an empty primary without
     replicas, and a replica. The empty primary comes late because it lacks START_OPTION."""
     if view.is_primary:

@@ -9,6 +9,9 @@ from simpul_server.decisions.leader.group.core.eligibility import (
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import ServerView
 
+GRACE_S = 30.0
+"""How long the leader waits for absent servers, once those that respond are enough. A new leader begins anew."""
+
 
 class Observation(NamedTuple):
     """What the leader knows besides the log."""
@@ -21,6 +24,8 @@ class Observation(NamedTuple):
     """Whether this node has worked with an accepted primary since it started. Otherwise, its log may be a backup."""
     unlisted_addresses: tuple[str, ...] = ()
     """Those of `addresses` that only the log has. Each may be the former name of a server in REDIS_URL."""
+    is_grace_over: bool = False
+    """Whether the same processes have responded for GRACE_S."""
 
 
 def absent_of(observed: Observation, addresses: Collection[str]) -> set[str]:
@@ -33,6 +38,12 @@ def with_current_data(observed: Observation, state: State) -> list[ServerView]:
 
 def with_own_data(views: Iterable[ServerView], state: State) -> list[ServerView]:
     return [view for view in views if has_own_data(view, state)]
+
+
+def loading_rank(view: ServerView, observed: Observation) -> tuple[int, tuple[int, ...]]:
+    """Lowest for the server whose full copy the most others can load. The oldest format breaks a tie, for the sake of
+    the absent ones."""
+    return sum(not other.can_load_copy_of(view) for other in observed.views), view.copy_format
 
 
 def without_former_names(observed: Observation) -> Observation:

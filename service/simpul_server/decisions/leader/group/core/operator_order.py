@@ -43,7 +43,7 @@ def _named_server(observed: Observation, address: str) -> ServerView:
 def _best_replica(observed: Observation, state: State) -> ServerView:
     current = chosen_run_id(state)
     eligible = choice.eligible_servers(observed, state)
-    view = choice.best_of(view for view in eligible if view.run_id != current and not view.is_backup)
+    view = choice.best_of((view for view in eligible if view.run_id != current and not view.is_backup), observed)
     if view is None:
         raise FailoverRefused(reason="no replica is in sync. Run `simpul redis wait` first, or name a server")
     return view

@@ -12,6 +12,7 @@ Each step follows from the log and the servers alone, so any leader can continue
 from collections.abc import Collection
 from typing import NamedTuple
 
+from simpul_server.decisions.leader.group.core.disks import counted_members
 from simpul_server.decisions.leader.group.core.eligibility import (
     has_own_data,
     is_eligible,
@@ -23,6 +24,9 @@ from simpul_server.decisions.leader.group.core.eligibility import (
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import START_OPTION, UNASSIGNED, ServerView
 
+UNCONFIRMED_ROUNDS_MAX = 1000
+"""How far an old primary can get ahead before the nodes stop writing to it. A larger lead suggests that the other
+volumes are snapshots."""
 _KEEP_OR_EMPTY = "copy its files, and then restart it with an empty folder"
 
 
@@ -45,13 +49,22 @@ def next_changes(views: Collection[ServerView], state: State) -> list[RoleChange
     others = [view for view in views if view.run_id != chosen.run_id]
     if chosen.is_primary:  # step 4
         not_following = (view for view in others if view.follows != chosen.address)
-        return [RoleChange(view, chosen.address) for view in not_following if not why_unused(view, chosen, state)]
+        usable = (view for view in not_following if not why_unused(view, chosen, state))
+        return [RoleChange(view, chosen.address) for view in usable if not _is_still_counted(view, chosen, state)]
     if chosen.is_unassigned:  # step 3
         return [RoleChange(chosen, "")]
     still_assigned = [view for view in others if is_eligible(view, state) and not view.is_unassigned]
     if not still_assigned:  # step 2
         return [RoleChange(chosen, UNASSIGNED)]
     return [RoleChange(view, UNASSIGNED) for view in still_assigned]  # step 1
+
+
+def _is_still_counted(view: ServerView, primary: ServerView, state: State) -> bool:
+    """Whether nodes would count its confirmations, as after a quick restart. It must first leave the in-sync set,
+    because it confirms writes after a full copy, before its disk has them."""
+    in_sync = state.in_sync_of(primary.run_id)
+    is_set_in_use = in_sync is not None and in_sync.replication_id == primary.replication_id
+    return is_set_in_use and any(member.address == view.address for member in counted_members(state))
 
 
 def chosen_view(views: Collection[ServerView], state: State) -> ServerView | None:
@@ -120,7 +133,11 @@ def _has_missed_writes(view: ServerView, state: State) -> bool:
 
     `recoveries` are the choices that may have missed writes, each with the progress of the chosen server.
     """
-    recoveries = state.group.recoveries if state.group else ()
-    return any(
-        view.progress > recovery.progress and view.progress.generation <= recovery.generation for recovery in recoveries
-    )
+    if state.group is None:
+        return False
+    harmless_rounds = UNCONFIRMED_ROUNDS_MAX if view.address in state.group.choice.unconfirmed_at else 0
+    for recovery in state.group.recoveries:
+        generation, rounds = recovery.progress
+        if view.progress > (generation, rounds + harmless_rounds) and view.progress.generation <= recovery.generation:
+            return True
+    return False

@@ -95,7 +95,8 @@ def better_primary(
         for view in observed.views
         if view.run_id != primary.run_id and view.run_id in reached_by_most and not view.has_disk_failed
     ]
-    best = best_of(view for view in eligible_servers(observed, state) if view in usable and not view.is_backup)
+    candidates = (view for view in eligible_servers(observed, state) if view in usable and not view.is_backup)
+    best = best_of(candidates, observed)
     # A primary without its disk or its replicas would be of no use as a replica either.
     replicas = observed.views if trigger is Trigger.UNREACHED else usable
     return best if best is not None and _followers(best, replicas) >= minimum_of(state) else None
