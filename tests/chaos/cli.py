@@ -41,7 +41,7 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
     parser.add_argument("--first", type=int, default=0, help="the first seed")
     parser.add_argument("--seed", type=int, help="run every chosen nemesis with this seed only")
     parser.add_argument("--history", type=Path, help="folder for the histories and logs of failing runs")
-    parser.add_argument("--keep-all", action="store_true", help="store the histories of all runs")
+    parser.add_argument("--keep-all", action="store_true", help="store the histories and logs of all runs")
     parser.add_argument("--jobs", type=int, default=1, help="clusters at a time")
     parser.add_argument("--check", type=Path, help="judge a stored history again, and run nothing")
     options = parser.parse_args(arguments)
@@ -128,7 +128,7 @@ def in_its_own_folder(name: str, seed: int, options: argparse.Namespace) -> Tria
         try:
             trial = run_trial(name, seed, Path(folder), options.fsync_ms)
         finally:
-            if options.history is not None and (trial is None or trial.violations):
+            if options.history is not None and (trial is None or trial.violations or options.keep_all):
                 _copy_logs(Path(folder), options.history / f"{name}-{seed}")
         return trial
 

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.chaos import power_cuts
 from tests.chaos.checked_runs import passes
 
 
@@ -22,3 +23,19 @@ def test_guarantees_hold_under_injected_faults(name: str, tmp_path: Path) -> Non
 )
 def test_replication_group_loses_nothing_under_injected_faults(name: str, tmp_path: Path) -> None:
     passes(name, tmp_path)
+
+
+@pytest.mark.first_cases(1)
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name",
+    ["group_power_cut_during_rewrite", "group_power_cut_after_failover", "group_power_cut_after_failover_everysec"],
+)
+def test_replication_group_needs_no_operator_after_a_power_cut(name: str, tmp_path: Path) -> None:
+    passes(name, tmp_path)
+
+
+@pytest.mark.release
+@pytest.mark.slow
+def test_simpul_up_loses_nothing_in_power_cuts(tmp_path: Path) -> None:
+    assert not power_cuts.run(power_cuts.CUTS[:2], tmp_path, users=0, seed=0)
