@@ -61,4 +61,6 @@ class KnownScripts:
             self.learn([command[1]])
         elif command[0] == b"EVALSHA" and command[1] not in self.sources:
             return (b"EVALSHA", _NO_SCRIPT, *command[2:])
+        elif command[:2] == (b"SCRIPT", b"EXISTS"):
+            return (*command[:2], *(sha if sha in self.sources else _NO_SCRIPT for sha in command[2:]))
         return command

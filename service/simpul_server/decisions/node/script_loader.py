@@ -65,7 +65,8 @@ class ScriptLoader:
             return None  # it was removed in the meantime
         # Operators and programs may call the original scripts by their published hashes.
         both = (*script_set.scripts.values(), *self._for_topology(script_set).scripts.values())
-        error, why = await _load_all(list({script.sha: script for script in both}.values()), link, is_urgent=is_urgent)
+        missing = await _missing(list({script.sha: script for script in both}.values()), link)
+        error, why = await _load_all(missing, link, is_urgent=is_urgent)
         self._load_errors[version, link.address] = why
         for callback in self.on_loaded:
             callback()
@@ -114,6 +115,21 @@ class ScriptLoader:
 
     async def _load_every_set(self, link: Link, *, is_urgent: bool = False) -> dict[str, SimpulError | None]:
         return {version: await self._load(version, link, is_urgent=is_urgent) for version in list(self.sets)}
+
+
+async def _missing(scripts: list[LuaScript], link: Link) -> list[LuaScript]:
+    """The scripts that Redis lacks, or all if it does not say.
+
+    A busy Redis with `appendfsync always` reads about 16 kB of a connection between two fsyncs, so a set can take
+    seconds. Redis 6.2 also sends each loaded script to its replicas, and all writes then wait for those.
+    """
+    try:
+        exists = await link.execute("SCRIPT", "EXISTS", *(script.sha for script in scripts))
+    except SimpulError:
+        return scripts  # loading them reports the error
+    if not isinstance(exists, list) or len(exists) != len(scripts):
+        return scripts
+    return [script for script, is_loaded in zip(scripts, exists, strict=True) if is_loaded != 1]
 
 
 def _batches(scripts: list[LuaScript], *, is_urgent: bool) -> Iterator[list[LuaScript]]:

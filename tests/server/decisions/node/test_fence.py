@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
@@ -121,6 +122,22 @@ class TestAdmission:
         (script,) = SET.scripts.values()
         assert fenced_node.link.ask("SCRIPT", "EXISTS", script.sha) == [1]
         assert fenced_node.asked == 1
+
+    async def test_scripts_that_redis_already_has_are_not_sent_again(
+        self, fenced_node: Node, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        fenced_node.log.decide(raised(1, ACCEPTED))
+        fenced_node.connect()
+        assert await fenced_node.admit() == "ok"
+        ask = Mock(wraps=fenced_node.link.ask)
+        monkeypatch.setattr(fenced_node.link, "ask", ask)
+
+        def loads() -> int:
+            return sum(call.args[:2] == ("SCRIPT", "LOAD") for call in ask.call_args_list)
+
+        assert (await fenced_node.admit(), loads()) == ("ok", 0)
+        ask("SCRIPT", "FLUSH")
+        assert (await fenced_node.admit(), loads()) == ("ok", 1)
 
     async def test_decision_made_before_the_leaders_response_takes_effect_at_once(self, fenced_node: Node) -> None:
         fenced_node.connect()
