@@ -15,9 +15,9 @@ from tests.cluster.redis_group.status import (
 from tests.harness.redis.redis_servers import ask
 from tests.harness.redis.replication_group import PATIENT, replication_group
 from tests.harness.suite.release_tier import cases
-from tests.harness.support import DEFAULT_FLAVOUR, cluster, wait_until
+from tests.harness.support import cluster, wait_until
 
-FLAVOURS = cases(dict.fromkeys(("redis-6.2", DEFAULT_FLAVOUR, "redis-8", "valkey-9")), in_ci=["redis-6.2"])
+FLAVOURS = cases(("redis-6.2", "redis-7", "redis-8", "valkey-9"), in_ci=["redis-6.2", "redis-8"])
 MAXMEMORY = 16 << 20
 
 

@@ -14,11 +14,9 @@ from tests.harness.manual_pages import page
 from tests.harness.redis.redis_servers import ask
 from tests.harness.redis.replication_group import GroupMember
 from tests.harness.suite.release_tier import cases
-from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, redis_server, wait_until
+from tests.harness.support import DEADLINE_S, redis_server, wait_until
 
-FLAVOURS = cases(
-    dict.fromkeys(("redis-6.2", DEFAULT_FLAVOUR, "redis-8", "valkey-9")), in_ci=[DEFAULT_FLAVOUR, "valkey-9"]
-)
+FLAVOURS = cases(("redis-6.2", "redis-7", "redis-8", "valkey-9"), in_ci=["redis-7", "valkey-9"])
 (MAKE_SNAPSHOT,) = (block.text for block in page("docs/operate/backup.md").blocks if "--dir overwritten" in block.text)
 
 
