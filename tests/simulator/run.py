@@ -4,7 +4,7 @@ import asyncio
 from functools import partial
 from typing import Any, NamedTuple
 
-from simpul_server.decisions.generations.core.cause import Cause
+from simpul_server.decisions.replicated.cause_flags import CLOCK_JUMP_PREFIX
 from tests.chaos.history import NEMESIS, Violation, select
 from tests.chaos.recorder import Recorder
 from tests.chaos.run_context import RunContext
@@ -108,8 +108,7 @@ def was_jump_unprotected(trace: Trace) -> bool:
     logs = [str(event.what) for event in trace.events if event.kind == "log"]
     if any("could not be restored" in line for line in logs):
         return True
-    jump_prefix = Cause("", is_only_clock_jump=True).text
-    has_restored = any(jump_prefix in line for line in logs)
+    has_restored = any(CLOCK_JUMP_PREFIX in line for line in logs)
     return _was_new_process_elected(trace) and not has_restored
 
 

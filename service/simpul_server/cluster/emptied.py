@@ -5,7 +5,6 @@ import msgspec
 from simpul_server.api.read import read
 from simpul_server.api.scope import FOR_EVERYBODY
 from simpul_server.decisions.authority import Authority
-from simpul_server.decisions.generations.core.cause import cause_of
 
 
 class Emptied(msgspec.Struct):
@@ -28,6 +27,6 @@ async def emptied(authority: Authority) -> Emptied:
     """Show when Redis was last emptied. If `generation` has risen, declare your subscriptions, schedules and settings
     again. The node responds from memory, so clients may poll often."""
     for begun in reversed(authority.member.machine.state.generations):
-        if begun.is_loss_certain and cause_of(begun).has_empty_partition:
+        if begun.is_loss_certain and begun.flags.has_empty_partition:
             return Emptied(begun.number, begun.at_ms)
     return Emptied(0, 0)

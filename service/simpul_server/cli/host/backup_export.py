@@ -16,7 +16,7 @@ from simpul_server.cli.cluster import ExportUnsupported, fetch_export
 from simpul_server.cli.common import Failure, note
 from simpul_server.cli.host.backup_folder import EXPORT_FILE, Backup
 from simpul_server.cli.node_requests import Node, NodeAway, Refusal
-from simpul_server.decisions.generations.core.cause import Cause
+from simpul_server.decisions.replicated.cause_flags import CauseFlags, parse_flags
 
 
 class WrittenExport(NamedTuple):
@@ -34,7 +34,7 @@ class NodeView:
 
     export: dict[str, Any]
     exported_at_s: float
-    generations: Sequence[tuple[float, Cause]]
+    generations: Sequence[tuple[float, CauseFlags]]
     """When and why each began. A cluster that has never used Redis has none."""
     is_ready: bool
     has_leader: bool
@@ -77,7 +77,7 @@ def _fetch_view(node: Node) -> NodeView:
         if refusal.code == "cluster_foreign":
             foreign_owner = refusal.problem["cluster_id"]
     cluster = node.get("/cluster")
-    generations = [(begun["at_ms"] / 1000, Cause(begun["why"])) for begun in cluster["generations"]]
+    generations = [(begun["at_ms"] / 1000, parse_flags(begun["why"])) for begun in cluster["generations"]]
     return NodeView(export, began_at_s, generations, is_ready, bool(cluster["leader"]), foreign_owner)
 
 
@@ -114,13 +114,13 @@ def _write_export_of_owner(views: Sequence[NodeView], target: Path, earlier: Seq
         )
     else:
         shortfall = reason if is_refused else ""
-    emptied_at_s = [at_s for at_s, cause in member.generations if cause.has_empty_partition]
+    emptied_at_s = [at_s for at_s, flags in member.generations if flags.has_empty_partition]
     return WrittenExport(shortfall, owner, emptied_at_s)
 
 
 def _awaiting_import(member: NodeView, earlier: Sequence[Backup]) -> Backup | None:
     """The backup whose export the cluster has lacked ever since it adopted its data."""
-    adopted_at_s = max((at_s for at_s, cause in member.generations if cause.is_adoption), default=0.0)
+    adopted_at_s = max((at_s for at_s, flags in member.generations if flags.is_adoption), default=0.0)
     if not earlier or earlier[-1].exported_at_s > adopted_at_s:
         return None
     for backup in reversed(earlier):

@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import suppress
 from math import ceil
 
-from simpul_server.decisions.generations.core.cause import Cause, cause_of
+from simpul_server.decisions.generations.core.cause import Cause
 from simpul_server.decisions.generations.core.raise_limit import RAISES_AN_HOUR
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.state import Generation
@@ -169,7 +169,7 @@ class ClockControl:
     def _recent_restorations(self) -> int:
         # A date in the far future comes from a wall clock that was put right since.
         until_ms = (wall_s() + _HOUR_S) * 1000
-        logged = sum(cause_of(g).is_only_clock_jump and g.at_ms < until_ms for g in self._recent_generations())
+        logged = sum(g.flags.is_only_clock_jump and g.at_ms < until_ms for g in self._recent_generations())
         return max(logged, sum(steady_s() - at_s < _HOUR_S for at_s in self._restored_at))
 
     # The restoration
@@ -181,7 +181,7 @@ class ClockControl:
 
     def on_generation(self, cause: Cause) -> None:
         """Note that this leader has begun a generation."""
-        if cause.is_only_clock_jump:
+        if cause.flags.is_only_clock_jump:
             self._restored_at.append(steady_s())
 
     def on_closed(self, partition: Partition) -> None:
@@ -191,7 +191,7 @@ class ClockControl:
 
     def on_restored(self, missing_nodes: Collection[str]) -> None:
         """Note the names of the nodes whose holds could not all be restored in the current generation."""
-        if missing_nodes and cause_of(self._machine.state.generations[-1]).is_only_clock_jump:
+        if missing_nodes and self._machine.state.generations[-1].flags.is_only_clock_jump:
             self._warn_of_ended_leases(
                 f"After a jump of the clock of Redis, the holds of {', '.join(missing_nodes)} could not be restored. "
                 "Their leases ended early, so a lock may have had two holders."

@@ -9,7 +9,6 @@ from collections.abc import Callable, Collection
 
 from simpul_server.decisions.generations import clean_restart, stored_findings
 from simpul_server.decisions.generations.clock_control import ClockControl
-from simpul_server.decisions.generations.core.cause import cause_of
 from simpul_server.decisions.generations.core.finding import Finding, Found, of_other_fence
 from simpul_server.decisions.generations.core.records import Records
 from simpul_server.decisions.generations.core.verdict import Observation, Origin, compare_fences, origin_of
@@ -72,7 +71,7 @@ class Inspector:
             # one. The findings that it stored in Redis then still match.
             found = {partition: finding.generation for partition, finding in fences.unexplained.items()}
             unchanged = await stored_findings.matching(link, found, state.generations[-1])
-            may_be_unreached = cause_of(state.generations[-1]).has_unreached_partitions
+            may_be_unreached = state.generations[-1].flags.has_unreached_partitions
         rolled_back = await self.tokens.find_rollback(link, partitions, state.generation)
         await self.clocks.read(link)
         # A jump of the clock ends leases early, so it needs a new generation that restores the holds. A partition that

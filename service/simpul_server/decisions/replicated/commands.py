@@ -14,6 +14,7 @@ from zlib import crc32
 
 import msgspec
 
+from simpul_server.decisions.replicated.cause_flags import CauseFlags
 from simpul_server.decisions.replicated.standing import Standing
 from simpul_server.error_registry import BY_CODE, NotCommitted
 from simpul_server.errors import SimpulError
@@ -85,6 +86,8 @@ class RaiseGeneration(msgspec.Struct, array_like=True, frozen=True, tag="raise_g
     hold_ms: int = 0
     is_loss_certain: bool = True
     """False if Redis was only restarted or replaced, and everything that can be checked is there."""
+    flags: CauseFlags | None = None
+    """None in entries of releases up to 0.18.0, which ignore this field and parse `why`."""
 
 
 class Replica(msgspec.Struct, array_like=True, frozen=True):

@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import msgspec
 
+from simpul_server.decisions.replicated.cause_flags import CauseFlags, parse_flags
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS, AcceptedPrimary, Choice, InSync, Outcome
 
 LEASE_COVER_MS_DEFAULT = 60_000
@@ -31,6 +32,17 @@ class Generation(msgspec.Struct, array_like=True, frozen=True):
     """As in RaiseGeneration. True for generations of releases that did not record it."""
     is_intact: bool = False
     """As in BeginGeneration."""
+    stored_flags: CauseFlags | None = None
+    """Use `flags`. If an entry or a snapshot of an earlier release lacks them, they are parsed when it is loaded."""
+
+    def __post_init__(self) -> None:
+        if self.stored_flags is None:
+            msgspec.structs.force_setattr(self, "stored_flags", parse_flags(self.why))
+
+    @property
+    def flags(self) -> CauseFlags:
+        assert self.stored_flags is not None  # noqa: S101 - `__post_init__` has set them
+        return self.stored_flags
 
 
 class StoredSet(msgspec.Struct, array_like=True, frozen=True):

@@ -1,13 +1,14 @@
-"""The stored cause of a generation. Nodes of other releases parse these texts, so they must not change."""
+"""The stored cause of a generation. Nodes of earlier releases parse these texts, so they must not change."""
 
 from itertools import product
 
+import msgspec
 import pytest
 
-from simpul_server.decisions.generations.core.cause import FIRST_START, Cause, cause_of, describe, describe_takeover
+from simpul_server.decisions.generations.core.cause import FIRST_START, Cause, cause_of, takeover_cause
 from simpul_server.decisions.generations.core.finding import Finding, Found
 from simpul_server.decisions.generations.core.verdict import Origin, Verdict
-from simpul_server.decisions.replicated.state import Generation
+from simpul_server.decisions.replicated.cause_flags import CauseFlags, parse_flags
 from simpul_server.keys import Keys
 
 PARTITIONS = Keys("test").partitions[:2]
@@ -18,8 +19,13 @@ ADOPTED = Finding(Found.OTHER_CLUSTER, 8, "theirs")
 MARKS = list(product((False, True), repeat=2))
 
 
-def parse(text):
-    return cause_of(Generation(2, text, 0, ()))
+def describe(verdicts):
+    return cause_of(verdicts).description
+
+
+def with_marks(cause, is_only_clock_jump, has_unreached_partitions):
+    marks = {"is_only_clock_jump": is_only_clock_jump, "has_unreached_partitions": has_unreached_partitions}
+    return cause._replace(flags=msgspec.structs.replace(cause.flags, **marks))
 
 
 @pytest.mark.parametrize(
@@ -34,7 +40,7 @@ def parse(text):
 )
 def test_stored_text_of_an_emptying_is_unchanged_and_recognized(origin, losses, text):
     assert describe([Verdict("r", PARTITIONS, origin, losses=losses)]) == text
-    assert parse(text).has_empty_partition
+    assert parse_flags(text).has_empty_partition
 
 
 @pytest.mark.parametrize(
@@ -71,7 +77,7 @@ def test_stored_text_of_an_emptying_is_unchanged_and_recognized(origin, losses, 
 )
 def test_stored_text_of_another_cause_is_unchanged(origin, facts, text):
     assert describe([Verdict("r", PARTITIONS, origin, **facts)]) == text
-    assert not parse(text).has_empty_partition
+    assert not parse_flags(text).has_empty_partition
 
 
 def every_verdict():
@@ -88,29 +94,27 @@ def every_verdict():
 
 def test_text_of_every_verdict_gives_its_flags():
     for verdict in every_verdict():
-        kinds = [finding.kind for finding in verdict.losses]
-        is_emptied = Found.MISSING in kinds
-        # A text names one loss for each primary: an emptying, or else its first finding.
-        is_adopted = not is_emptied and kinds[:1] == [Found.OTHER_CLUSTER]
-        cause = parse(describe([verdict]))
-        assert (cause.has_empty_partition, cause.is_adoption) == (is_emptied, is_adopted), verdict
-        assert (cause.is_only_clock_jump, cause.has_unreached_partitions) == (False, False), verdict
+        cause = cause_of([verdict])
+        assert parse_flags(cause.text) == cause.flags, verdict
 
 
 @pytest.mark.parametrize("marks", MARKS)
 @pytest.mark.parametrize(
-    ("description", "flags"),
-    [
-        (FIRST_START.description, (False, False)),
-        (describe_takeover(8), (False, True)),
-        ("took over data of generation 8", (False, True)),
-        ("Redis at r was emptied", (True, False)),
-    ],
+    "cause", [FIRST_START, takeover_cause(8), cause_of([Verdict("r", PARTITIONS, SAME, losses=(MISSING, MISSING))])]
 )
-def test_flags_are_the_same_with_each_mark(description, flags, marks):
-    text = Cause(description, *marks).text
-    for cause in (parse(text), Cause(text)):  # backups take the whole text as the description
-        assert (cause.has_empty_partition, cause.is_adoption) == flags
+def test_text_gives_the_flags_with_each_mark(cause, marks):
+    marked = with_marks(cause, *marks)
+    assert parse_flags(marked.text) == marked.flags
+
+
+def test_stored_text_of_a_takeover_is_unchanged():
+    assert takeover_cause(8).text == "took over data of generation 8"
+
+
+def test_long_text_loses_no_flag():
+    emptied = [Verdict("10.0.0.1:6379", PARTITIONS, NEW, losses=(MISSING, MISSING))] * 20
+    cause = cause_of([*emptied, Verdict("10.0.0.2:6379", PARTITIONS, NEW, losses=(ADOPTED,))])
+    assert cause.flags == CauseFlags(has_empty_partition=True, is_adoption=True)
 
 
 @pytest.mark.parametrize("restarted", [1, 6, 63])
@@ -126,8 +130,9 @@ def test_flags_are_the_same_with_each_mark(description, flags, marks):
 def test_restarted_primaries_do_not_hide_the_flags_of_later_ones(restarted, all_losses, flags):
     verdicts = [Verdict("10.0.0.1:6379", PARTITIONS, NEW)] * restarted
     verdicts += [Verdict("10.0.0.2:6379", PARTITIONS, NEW, losses=losses) for losses in all_losses]
-    cause = parse(describe(verdicts))
-    assert (cause.has_empty_partition, cause.is_adoption) == flags
+    cause = cause_of(verdicts)
+    assert (cause.flags.has_empty_partition, cause.flags.is_adoption) == flags
+    assert parse_flags(cause.text) == cause.flags
 
 
 def test_primaries_keep_their_order_in_a_text_that_fits():
@@ -141,12 +146,12 @@ def test_clock_jump_does_not_hide_an_emptying():
 
 
 def test_marks_that_other_releases_read_are_unchanged():
-    cause = Cause("why", is_only_clock_jump=True, has_unreached_partitions=True)
+    cause = Cause("why", CauseFlags(is_only_clock_jump=True, has_unreached_partitions=True))
     assert cause.text == "clock jump: why; some partitions could not be reached"
 
 
 @pytest.mark.parametrize("marks", MARKS)
 def test_cause_of_many_primaries_fits_into_the_log_with_its_marks(marks):
-    cause = Cause(describe([Verdict("r", PARTITIONS, NEW)] * 64), *marks)
+    cause = with_marks(cause_of([Verdict("r", PARTITIONS, NEW)] * 64), *marks)
     assert len(cause.text) <= 500
-    assert parse(cause.text) == cause
+    assert parse_flags(cause.text) == cause.flags

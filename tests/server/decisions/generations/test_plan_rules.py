@@ -9,6 +9,7 @@ from simpul_server.decisions.generations.core.partition import Installation, Par
 from simpul_server.decisions.generations.core.plan import NewGeneration
 from simpul_server.decisions.generations.core.records import Foreign, Records
 from simpul_server.decisions.generations.core.verdict import Origin, Verdict, is_no_primary_replaced
+from simpul_server.decisions.replicated.cause_flags import CauseFlags
 from simpul_server.decisions.replicated.commands import AcceptedPrimary, InSync
 from simpul_server.decisions.replicated.rules.generations import SKIPPED_TO_MAX
 from simpul_server.decisions.replicated.state import Generation, State
@@ -161,7 +162,7 @@ def test_partition_emptied_after_the_check_is_fenced_only_if_it_awaits_the_fence
 
 
 def test_partition_with_an_unknown_fence_is_quarantined_although_the_log_has_only_clock_jumps():
-    state = State(generations=[Generation(9, Cause("why", is_only_clock_jump=True).text, 0, ())])
+    state = State(generations=[Generation(9, "why", 0, (), stored_flags=CauseFlags(is_only_clock_jump=True))])
     assert plan.next_fence(state, PartitionRecord(found=3, needs_restoration=True), 30_000).quarantine_ms == 30_000
 
 

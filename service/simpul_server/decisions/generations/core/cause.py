@@ -1,7 +1,7 @@
-"""Why a generation began. This is the node's only writer and parser of the stored text, `Generation.why`.
+"""Why a generation begins: a text for operators, and the flags on which later decisions depend.
 
-Nodes of other releases parse the same text, and so do clients that cannot use GET /cluster/emptied. So the constants
-here must not change.
+Nodes of earlier releases parse the text instead of the flags, and so do clients that cannot use GET /cluster/emptied.
+`cause_flags.py` has the phrases that they search for.
 """
 
 from collections.abc import Collection
@@ -9,68 +9,69 @@ from typing import NamedTuple
 
 from simpul_server.decisions.generations.core.finding import Found
 from simpul_server.decisions.generations.core.verdict import Verdict
-from simpul_server.decisions.replicated.state import Generation
+from simpul_server.decisions.replicated.cause_flags import (
+    CLOCK_JUMP_PREFIX,
+    HAS_ADOPTED_DATA,
+    IS_EMPTY,
+    LOST_KEYS_IN,
+    TOOK_OVER,
+    UNREACHED_SUFFIX,
+    WAS_EMPTIED,
+    CauseFlags,
+)
 
-_CLOCK_JUMP_PREFIX = "clock jump: "
-_UNREACHED_SUFFIX = "; some partitions could not be reached"
-_IS_EMPTY = "is empty"
-_WAS_EMPTIED = "was emptied"
-_LOST_KEYS_IN = "lost keys in"
-_TOOK_OVER = "took over data of generation"
-_HAS_ADOPTED_DATA = "has the data of the adopted cluster"
-_DESCRIPTION_CHARS_MAX = 500 - len(_CLOCK_JUMP_PREFIX) - len(_UNREACHED_SUFFIX)
+_DESCRIPTION_CHARS_MAX = 500 - len(CLOCK_JUMP_PREFIX) - len(UNREACHED_SUFFIX)
 """A Redis Cluster may have many primaries, and a decision has limited space for its text."""
 
 
 class Cause(NamedTuple):
     description: str
-    """What happened, for operators."""
-    is_only_clock_jump: bool = False
-    """Whether the clock has ended leases, but no data was lost. Such a generation begins no quarantine."""
-    has_unreached_partitions: bool = False
-    """Whether the leader could not store its findings in all partitions (see stored_findings.py)."""
+    flags: CauseFlags = CauseFlags()
 
     @property
     def text(self) -> str:
-        prefix = _CLOCK_JUMP_PREFIX if self.is_only_clock_jump else ""
-        suffix = _UNREACHED_SUFFIX if self.has_unreached_partitions else ""
+        prefix = CLOCK_JUMP_PREFIX if self.flags.is_only_clock_jump else ""
+        suffix = UNREACHED_SUFFIX if self.flags.has_unreached_partitions else ""
         return prefix + self.description + suffix
-
-    @property
-    def has_empty_partition(self) -> bool:
-        return any(words in self.description for words in (_IS_EMPTY, _WAS_EMPTIED, _LOST_KEYS_IN))
-
-    @property
-    def is_adoption(self) -> bool:
-        return any(words in self.description for words in (_TOOK_OVER, _HAS_ADOPTED_DATA))
 
 
 FIRST_START = Cause("first start")
 
 
-def cause_of(generation: Generation) -> Cause:
-    text = generation.why
-    return Cause(
-        text.removeprefix(_CLOCK_JUMP_PREFIX).removesuffix(_UNREACHED_SUFFIX),
-        is_only_clock_jump=text.startswith(_CLOCK_JUMP_PREFIX),
-        has_unreached_partitions=text.endswith(_UNREACHED_SUFFIX),
+def takeover_cause(found_generation: int) -> Cause:
+    return Cause(f"{TOOK_OVER} {found_generation}", CauseFlags(is_adoption=True))
+
+
+def cause_of(verdicts: Collection[Verdict]) -> Cause:
+    """The cause of a generation for the primaries with these verdicts."""
+    has_clock_jump = any(verdict.has_clock_jump for verdict in verdicts)
+    may_lack_holds = any(verdict.may_lack_holds for verdict in verdicts)
+    flags = CauseFlags(
+        is_only_clock_jump=has_clock_jump and not may_lack_holds,
+        has_empty_partition=any(map(_has_empty_partition, verdicts)),
+        is_adoption=any(map(_is_adoption, verdicts)),
     )
+    return Cause(_describe(verdicts), flags)
 
 
-def describe_takeover(found_generation: int) -> str:
-    return f"{_TOOK_OVER} {found_generation}"
+def _has_empty_partition(verdict: Verdict) -> bool:
+    return any(finding.kind is Found.MISSING for finding in verdict.losses)
 
 
-def describe(verdicts: Collection[Verdict]) -> str:
-    causes = [Cause(_describe_primary(verdict)) for verdict in verdicts]
-    if len(_joined(causes)) > _DESCRIPTION_CHARS_MAX:
-        # The words that readers search for must not be cut off.
-        causes.sort(key=lambda cause: (not cause.has_empty_partition, not cause.is_adoption))
-    return _joined(causes)[:_DESCRIPTION_CHARS_MAX]
+def _is_adoption(verdict: Verdict) -> bool:
+    """Each primary counts with one loss: an emptying, or else its first finding."""
+    if not verdict.losses or _has_empty_partition(verdict):
+        return False
+    return verdict.losses[0].kind is Found.OTHER_CLUSTER
 
 
-def _joined(causes: Collection[Cause]) -> str:
-    return "; ".join(cause.description for cause in causes)
+def _describe(verdicts: Collection[Verdict]) -> str:
+    description = "; ".join(map(_describe_primary, verdicts))
+    if len(description) <= _DESCRIPTION_CHARS_MAX:
+        return description
+    # The phrases that readers search for must not be cut off.
+    ordered = sorted(verdicts, key=lambda verdict: (not _has_empty_partition(verdict), not _is_adoption(verdict)))
+    return "; ".join(map(_describe_primary, ordered))[:_DESCRIPTION_CHARS_MAX]
 
 
 def _describe_primary(verdict: Verdict) -> str:
@@ -95,12 +96,12 @@ def _describe_loss(verdict: Verdict) -> str:
         return "may have lost its latest writes"
     missing = sum(finding.kind is Found.MISSING for finding in verdict.losses)
     if missing == len(verdict.partitions):
-        return _IS_EMPTY if verdict.origin.is_new else _WAS_EMPTIED
+        return IS_EMPTY if verdict.origin.is_new else WAS_EMPTIED
     if missing:
-        return f"{_LOST_KEYS_IN} {missing} of {len(verdict.partitions)} partitions"
+        return f"{LOST_KEYS_IN} {missing} of {len(verdict.partitions)} partitions"
     first = verdict.losses[0]
     if first.kind is Found.OTHER_CLUSTER:
-        return f"{_HAS_ADOPTED_DATA} {first.other_cluster}"
+        return f"{HAS_ADOPTED_DATA} {first.other_cluster}"
     if first.kind is Found.NEWER:
         return f"has data of generation {first.generation}, which this cluster has not decided yet"
     return "has older data than before: a backup, or that of a replica that lagged behind"

@@ -9,7 +9,9 @@ One loss raises the generation only once: a primary that fails meanwhile gets it
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
-from simpul_server.decisions.generations.core.cause import FIRST_START, Cause, cause_of, describe, describe_takeover
+import msgspec
+
+from simpul_server.decisions.generations.core.cause import FIRST_START, Cause, cause_of, takeover_cause
 from simpul_server.decisions.generations.core.partition import PartitionRecord
 from simpul_server.decisions.generations.core.records import Records
 from simpul_server.decisions.generations.core.verdict import Verdict
@@ -66,12 +68,10 @@ def next_generation(state: State, records: Records, verdicts: Collection[Verdict
     affected = [verdict for verdict in verdicts if verdict.needs_new_generation]
     if not affected:
         return None
-    has_clock_jump = any(verdict.has_clock_jump for verdict in affected)
-    may_lack_holds = any(verdict.may_lack_holds for verdict in affected)
     is_intact = all(verdict.is_intact for verdict in affected)
     return NewGeneration(
         number,
-        Cause(describe(affected), is_only_clock_jump=has_clock_jump and not may_lack_holds),
+        cause_of(affected),
         to_restore,
         adopted_leases_ms=max(adoption.leases_ms, default=0),
         is_loss_certain=any(verdict.is_loss_certain for verdict in affected),
@@ -89,7 +89,13 @@ def proposal(
         primaries.update(state.primaries)
     accepted = tuple(sorted(primaries, key=lambda primary: (primary.run_id, primary.replication_id)))
     return RaiseGeneration(
-        state.generation, new.number, accepted, new.cause.text, new.adopted_leases_ms, new.is_loss_certain
+        state.generation,
+        new.number,
+        accepted,
+        new.cause.text,
+        new.adopted_leases_ms,
+        new.is_loss_certain,
+        new.cause.flags,
     )
 
 
@@ -113,7 +119,7 @@ def _has_only_clock_jumps_since(generations: Collection[Generation], number: int
     so the holds are restored without a quarantine."""
     is_in_history = any(generation.number == number for generation in generations)
     later = [generation for generation in generations if generation.number > number]
-    return is_in_history and all(cause_of(generation).is_only_clock_jump for generation in later)
+    return is_in_history and all(generation.flags.is_only_clock_jump for generation in later)
 
 
 def awaits_first_generation(state: State) -> bool:
@@ -122,7 +128,8 @@ def awaits_first_generation(state: State) -> bool:
 
 
 def with_unreached_partitions(new: NewGeneration) -> NewGeneration:
-    return new._replace(cause=new.cause._replace(has_unreached_partitions=True))
+    flags = msgspec.structs.replace(new.cause.flags, has_unreached_partitions=True)
+    return new._replace(cause=new.cause._replace(flags=flags))
 
 
 def needs_begin_generation(
@@ -162,7 +169,7 @@ def _first_generation(number: int, found: int, to_restore: frozenset[Partition],
     if number == 1:
         return NewGeneration(number, FIRST_START)
     adopted_leases_ms = max(adoption.leases_ms, default=LEASE_COVER_MS_DEFAULT)
-    return NewGeneration(number, Cause(describe_takeover(found)), to_restore, adopted_leases_ms)
+    return NewGeneration(number, takeover_cause(found), to_restore, adopted_leases_ms)
 
 
 def _clusters_to_take_over(state: State, records: Records) -> Collection[str]:

@@ -36,7 +36,13 @@ def raise_generation(state: State, command: RaiseGeneration, place: Place) -> Ou
         return refused(FieldInvalid(field="hold_ms", reason=f"must be 0 to {LEASE_MS_MAX}"))
     state.generations.append(
         Generation(
-            command.number, command.why, place.at_ms, command.primaries, command.hold_ms, command.is_loss_certain
+            command.number,
+            command.why,
+            place.at_ms,
+            command.primaries,
+            command.hold_ms,
+            command.is_loss_certain,
+            stored_flags=command.flags,
         )
     )
     del state.generations[:-GENERATIONS_KEPT]
