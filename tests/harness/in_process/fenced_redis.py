@@ -58,6 +58,9 @@ class Primary(BlockingRedis):
         self.explained: list[Exception] = []
         """Why it carries no traffic."""
 
+    async def refresh_identity(self) -> None:
+        """`incarnation` is always current."""
+
     def replace(self, **ids: str) -> None:
         """Another process answers, or the same one with other data."""
         assert self.incarnation is not None

@@ -12,7 +12,7 @@ from simpul_server.decisions.replicated.state import State
 from simpul_server.error_registry import ClusterForeign, StoreUnblessed
 from simpul_server.errors import SimpulError
 from simpul_server.runtime import background
-from simpul_server.store.connection.incarnation import Incarnation
+from simpul_server.store.connection.incarnation import UNKNOWN, Incarnation
 from simpul_server.store.connection.link import Link
 from simpul_server.store.topology.primaries import Primaries
 from simpul_server.store.topology.primary_rule import Accepted
@@ -51,29 +51,39 @@ class Admission:
         self._primaries = primaries
         self._reporting = reporting
 
-    async def wait_until_accepted(self, link: Link, incarnation: Incarnation) -> None:
+    async def wait_until_accepted(self, link: Link) -> None:
         """Report this Redis to the leader until the log names it. After the timeout, raise the reason why not."""
         response, explained = None, None
         try:
             async with asyncio.timeout(ACCEPTANCE_TIMEOUT_S):
-                while not await self._accepts(link, incarnation):
+                while not await self._accepts(link):
                     fence_changed = self._fence.changed
                     response = await self._reporting.report_mismatch()
-                    if not await self._accepts(link, incarnation):
+                    if not await self._accepts(link):
                         if (refusal := self._refusal_at(link, response)) and refusal.detail != explained:
                             link.explain(refusal)
                             explained = refusal.detail
                         await background.first_of((fence_changed.wait(),), REPORT_RETRY_S)
         except TimeoutError:
             # With a distant leader, the decision often arrives while the report or the check is still in flight.
-            if not await self._accepts(link, incarnation):
+            if not await self._accepts(link):
                 raise self._admission_error(link, response) from None
 
-    async def _accepts(self, link: Link, incarnation: Incarnation) -> bool:
-        if not self._fence.accepts_primary(incarnation):
+    async def _accepts(self, link: Link) -> bool:
+        if self._is_process_accepted(link) and not self._is_identity_accepted(link):
+            # A primary gets a new replication id when its first replica connects, and the leader may have seen that.
+            await link.refresh_identity()
+        if not self._is_identity_accepted(link):
             return False
         partitions = self._primaries.partitions_of(link)
         return await self._fence.tokens.find_rollback(link, partitions, self._fence.generation) is None
+
+    def _is_process_accepted(self, link: Link) -> bool:
+        run_ids = {primary.run_id for primary in self._machine.state.primaries} - {UNKNOWN}
+        return link.incarnation is not None and link.incarnation.run_id in run_ids
+
+    def _is_identity_accepted(self, link: Link) -> bool:
+        return link.incarnation is not None and self._fence.accepts_primary(link.incarnation)
 
     def _refusal_at(self, link: Link, response: ReportResponse | None) -> SimpulError | None:
         partitions = [partition.number for partition in self._primaries.partitions_of(link)]
@@ -89,9 +99,9 @@ class Admission:
         if refusal := self._refusal_at(link, response):
             return refusal
         accepted = ", ".join(primary.run_id[:8] for primary in self._machine.state.primaries) or "none yet"
-        return StoreUnblessed(address=link.address, incarnation=accepted, reason=self._why_unaccepted(response))
+        return StoreUnblessed(address=link.address, incarnation=accepted, reason=self._why_unaccepted(link, response))
 
-    def _why_unaccepted(self, response: ReportResponse | None) -> str:
+    def _why_unaccepted(self, link: Link, response: ReportResponse | None) -> str:
         if self._fence.has_wrong_url:
             return WRONG_URL
         if response is None:
@@ -100,6 +110,8 @@ class Admission:
             return response.mismatch
         if not self._machine.state.primaries:
             return "the leader has not accepted a Redis yet"
+        if self._is_process_accepted(link):
+            return "its data has changed since the leader accepted it"
         return "the leader reaches a different Redis"
 
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from simpul_server.error_registry import OutcomeUnknown, StoreLoading, StoreReadOnly, StoreUnavailable
 from simpul_server.errors import SimpulError
-from simpul_server.store.connection.dial import DialError
+from simpul_server.store.connection.dial import DialError, PrimaryNotNamed
 
 log = logging.getLogger("simpul.store")
 
@@ -28,8 +28,11 @@ class Outage:
     def explain(self, address: str, error: Exception) -> None:
         """Turn the error of a connection into the refusal, and log it once."""
         refusal: SimpulError
+        level = logging.WARNING
         if isinstance(error, DialError | StoreReadOnly | TimeoutError) and (why := self.why_no_primary(error)):
             refusal = StoreUnavailable(address=address, reason=why)
+        elif isinstance(error, PrimaryNotNamed):
+            refusal, level = StoreUnavailable(address=address, reason=str(error)), logging.INFO
         elif isinstance(error, SimpulError) and not isinstance(error, OutcomeUnknown):
             refusal = error
         else:
@@ -40,7 +43,7 @@ class Outage:
             refusal = StoreUnavailable(address=address, reason=reason)
         if str(refusal) not in self._logged_refusals:
             self._logged_refusals.append(str(refusal))
-            log.warning("Redis at %s is not in use: %s", address, refusal.detail)
+            log.log(level, "Redis at %s is not in use: %s", address, refusal.detail)
         self.refusal = refusal
 
     def on_refused_write(self, cause: SimpulError) -> None:

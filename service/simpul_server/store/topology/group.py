@@ -9,7 +9,7 @@ from simpul_server.error_registry import ClusterForeign, StoreReadOnly
 from simpul_server.keys import Partition
 from simpul_server.runtime.throttled_call import ThrottledCall
 from simpul_server.settings.redis_url import RedisUrl, Server
-from simpul_server.store.connection.dial import DialError
+from simpul_server.store.connection.dial import PrimaryNotNamed
 from simpul_server.store.connection.link import Link
 from simpul_server.store.topology.group_connection import survey_group
 from simpul_server.store.topology.group_view import LeaderNotice, ServerView
@@ -54,7 +54,7 @@ class Group:
         if self.notice.owner:
             raise ClusterForeign(address=", ".join(self.url.seeds), cluster_id=self.notice.owner, ours=self._cluster_id)
         if not self._address:
-            raise DialError("the leader has not chosen a primary yet")
+            raise PrimaryNotNamed("it waits for a leader to name the primary")
         return self.url.server(self._address)
 
     def why_no_primary(self, error: Exception) -> str:

@@ -194,7 +194,7 @@ class TestAdmission:
         fenced_node.log.decide(raised(1, ACCEPTED))
         fenced_node.connect()
         fenced_node.fence.tokens.note(fenced_node.redis.keys.partitions[7], (1 << COUNTER_BITS) + 9)
-        assert "the leader reaches a different Redis" in await fenced_node.admit()
+        assert "its data has changed since the leader accepted it" in await fenced_node.admit()
 
     async def test_a_redis_that_cannot_load_the_active_scripts_is_refused(self, fenced_node: Node) -> None:
         fenced_node.log.decide(raised(1, ACCEPTED))

@@ -446,6 +446,33 @@ async def test_an_accepted_redis_that_refuses_the_scripts_is_not_called_another(
             await eventually(lambda: primaries.is_up, "the scripts to be loaded")
 
 
+async def test_primary_whose_first_replica_connects_during_the_admission_is_admitted_without_a_warning(
+    caplog: pytest.LogCaptureFixture,
+) -> None:
+    """Redis then takes a new replication id and forgets the earlier one, so the leader accepts other ids."""
+    machine = DecisionMachine()
+    fence = Fence(machine)
+
+    def promoted_without_replicas(command: list[bytes]) -> bytes | None:
+        if command[0] != b"INFO":
+            return None
+        node.answer = lambda _: None
+        info = f"run_id:{node.address}\r\nrole:master\r\nmaster_replid:before\r\nmaster_replid2:as a replica\r\n"
+        return b"$%d\r\n%b\r\n" % (len(info), info.encode())
+
+    async with served(1) as (node,):
+        accepted = Generation(1, "new", 0, (AcceptedPrimary(node.address, "r"),))
+        stored = StoredSet(pack(shipped()), shipped().layout, shipped().reads, 0)
+        machine.state = State(generations=[accepted], script_sets={"one": stored}, activations=["one"])
+        node.answer = promoted_without_replicas
+        async with linked(f"redis://{node.address}", fence) as primaries:
+            scripts = Scripts(primaries, fence, KEYS, outcome_keep_ms=60_000)
+            fence.connect(primaries, scripts, Leader(), ExternalNodeRules(primaries.moving_address))
+            await eventually(lambda: primaries.is_up, "the admission")
+            assert primaries.links[0].connection_number == 1
+    assert "is not in use" not in caplog.text
+
+
 async def test_promoted_replica_carries_traffic_once_it_has_the_scripts_in_use() -> None:
     machine = DecisionMachine()
     fence = Fence(machine)

@@ -169,6 +169,7 @@ class Failover:
     async def commit(self, command: ChoosePrimary, because: str, request_id: str = "", *, by: str = "") -> None:
         """Returns only when the outcome is known, or the term has ended. Otherwise this leader could go on changing
         roles for the old choice while the new one takes effect."""
+        level = logging.INFO if self._state.group is None else logging.WARNING  # the first choice is no failover
         request_id = request_id or system_calls.token(16)
         while True:
             try:
@@ -177,7 +178,7 @@ class Failover:
             except DecisionUnknown:
                 if not self._is_in_term():
                     raise
-        log.warning("Redis group: %s becomes the primary, because %s", command.choice.address, because)
+        log.log(level, "Redis group: %s becomes the primary, because %s", command.choice.address, because)
         self._impairment = None
 
     async def confirm_leadership(self) -> None:
