@@ -113,19 +113,30 @@ class GroupControl(background.Daemon, work="failing Redis over"):
                 if address not in ("", chosen):
                     raise RequestIdReused(request_id=request_id)
                 return chosen
-            await failover.watch.refresh_patiently()
-            state = self._member.machine.state
-            if state.group is None:
-                try:
-                    failover.require_sole_control()
-                except NoChoice as error:
-                    raise FailoverRefused(reason=str(error)) from None
-            command = command_for_order(failover.watch.observed, state, address, accepts_loss=accepts_loss)
-            # The log also remembers a refusal by its id, and a repeat must be able to succeed after one.
-            attempt_id = f"{prefix}{state.generation}.{state.in_sync_index}"
-            await failover.commit(command, "an operator asked for it", attempt_id, by=by)
+            while not (chosen := await self._try_order(failover, address, prefix, accepts_loss=accepts_loss, by=by)):
+                log.info("Redis group: the in-sync set has changed, so the operator's order is judged again")
             await failover.assign_roles()
-            return command.choice.address
+            return chosen
+
+    async def _try_order(self, failover: Failover, address: str, prefix: str, *, accepts_loss: bool, by: str) -> str:
+        """Returns the chosen address, or nothing if another decision about the set came first."""
+        await failover.watch.refresh_patiently()
+        state = self._member.machine.state
+        if state.group is None:
+            try:
+                failover.require_sole_control()
+            except NoChoice as error:
+                raise FailoverRefused(reason=str(error)) from None
+        command = command_for_order(failover.watch.observed, state, address, accepts_loss=accepts_loss)
+        # The log also remembers a refusal by its id, and a repeat must be able to succeed after one.
+        attempt_id = f"{prefix}{state.generation}.{state.in_sync_index}"
+        try:
+            await failover.commit(command, "an operator asked for it", attempt_id, by=by)
+        except NotCommitted:
+            if command.expected == self._member.machine.state.in_sync_index:
+                raise
+            return ""
+        return command.choice.address
 
     def _earlier_choice(self, prefix: str) -> str:
         """The address that an attempt whose id has this prefix has chosen, if any."""
