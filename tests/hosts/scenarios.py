@@ -353,14 +353,27 @@ class TestGroup(InstalledHosts):
             cut_power_at_once(site.hosts)
             power_on_in_order([stale, current, primary])
 
-    def test_group_waits_for_a_dead_host_until_the_operator_accepts_a_loss(self, site: Site) -> None:
+    def test_two_hosts_serve_without_an_operator_after_a_power_cut(self, site: Site) -> None:
+        dead = site.primary()
+        others = [host for host in site.hosts if host is not dead]
+
+        def has_primary() -> bool:
+            return any(server["state"] == "primary" for server in site.status(others[0])["redis_group"])
+
+        with surviving_job(site, "outage"):
+            cut_power_at_once(site.hosts)
+            power_on_in_order(others)
+            wait_until(has_primary, "another primary", deadline_s=120)
+            power_on_in_order([dead])
+
+    def test_operator_chooses_a_primary_while_the_group_waits_for_a_dead_host(self, site: Site) -> None:
         dead = site.primary()
         others = [host for host in site.hosts if host is not dead]
         with surviving_job(site, "outage"):
             cut_power_at_once(site.hosts)
             power_on_in_order(others)
             wait_until(lambda: site.status(others[0])["leader"], "a leader")
-            advice = f"Bring back {dead.address}:6379"
+            advice = f"{dead.address}:6379 may have a better copy"
             wait_until(lambda: advice in " ".join(site.operate("simpul status").split()), "the leader's advice")
             site.operate(on(others[0], ACCEPT_LOSS))
             power_on_in_order([dead])

@@ -35,14 +35,16 @@ def message_ids(node: HttpNode) -> list[str]:
 
 
 def leave_only_stale_servers(group: ReplicationGroup, node: HttpNode) -> list[GroupMember]:
-    """Returns the former primary, which is stopped, and the two others, which have restarted."""
+    """Returns the former primary, which is stopped, and the two others, which have restarted from snapshots."""
     servers = group.wait_until_in_sync(node)
+    for server in servers[1:]:
+        server.kept_client().save()
     for server in servers:
         server.pause()
     for server in servers:
         server.kill()
     for server in servers[1:]:
-        server.start()
+        server.start("--appendonly", "no")
     wait_until(
         lambda: "--accept-loss" in str(node.get("/cluster").json["wrong"]), "the leader to wait for the operator"
     )

@@ -43,7 +43,8 @@ def best_server(observed: Observation, state: State) -> ServerView:
         return first_primary(observed, state, least_generation=state.highest_generation)
     if state.is_promoting and state.group.choice.accepts_loss:
         raise NoChoice(f"the server that an operator chose was lost before it could serve. Bring it back. {OVERRIDE}")
-    if not saved_generation(state) and not with_own_data(observed.views, state):
+    are_all_empty = not (absent_of(observed, observed.addresses) or with_own_data(observed.views, state))
+    if are_all_empty and not saved_generation(state):
         return first_primary(observed, state, least_generation=0)  # no disk has got the very first fence
     view = best_eligible(observed, state) or best_copy(observed, state)
     require_no_other_owner([view], state)
