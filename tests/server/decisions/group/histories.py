@@ -4,8 +4,7 @@
     python -m tests.server.decisions.group.histories --faults 6 --random 20000
 
 Run both before you commit a change to `decisions/leader/group/core`. The exit status is 1 if an invariant fails.
-The first must pass. The second prints a few histories in which several disks, or a disk and the log, are outdated.
-Compare their number before and after your change. "Rare cases" in docs/operate/replicas.md lists what they can lose.
+The invariants have only the exceptions that "What can still be lost" in docs/operate/replicas.md states.
 """
 
 import argparse
