@@ -28,8 +28,8 @@ SLOW_S = 8.0
 STALL_S = 2.0
 STALLS = 3
 BETWEEN_STALLS_S = (1.0, 2.0)
-LEASE_S = 6
-"""A fifth of the default. The client renews it."""
+LEASE_S = 10
+"""A third of the default. The client renews it, and it survives an outage of 4.6 s."""
 COPY_S = 2.0
 AFTER_FAILOVER_S = (0.7, 1.4)
 
