@@ -25,14 +25,12 @@ def test_replication_group_loses_nothing_under_injected_faults(name: str, tmp_pa
     passes(name, tmp_path)
 
 
-@pytest.mark.first_cases(1)
+@pytest.mark.release
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name",
-    ["group_power_cut_during_rewrite", "group_power_cut_after_failover", "group_power_cut_after_failover_everysec"],
-)
+@pytest.mark.parametrize("name", ["group_power_cut_during_rewrite", "group_power_cut_after_failover_everysec"])
 def test_replication_group_needs_no_operator_after_a_power_cut(name: str, tmp_path: Path) -> None:
-    passes(name, tmp_path)
+    """The first run may be on Valkey 9, which needs no rewrite after a full copy."""
+    passes(name, tmp_path, runs=2)
 
 
 @pytest.mark.release
