@@ -31,8 +31,9 @@ SLOW_MOST_S = 15.0
 """How much longer."""
 JOBS_MS = (1000, 1000, 1000, 3000)
 """Leases of long pieces of work, where the nemesis does not say."""
-HARMLESS_DELAY_S_MAX = 10.0
-"""A harmless fault may delay a response for this long. A redrive makes many writes in sequence."""
+HARMLESS_DELAY_S_MAX = 20.0
+"""A harmless fault may delay a response for this long. Some requests make many writes in sequence: one for two locks
+makes up to 16 if its lease is shorter than a write, because it starts over three times."""
 GROUP_PAUSE_FACTOR = 4.0
 """The faults of a group last many times longer than the others, so its clients work at a slower pace."""
 
