@@ -112,6 +112,7 @@ def test_clean_restarts_with_and_without_replicas_keep_locks_and_report_no_loss(
         assert message_count(up) == published
         assert [holder["token"] for holder in request(up, "/lock/r")["holders"]] == [token]
         assert request(up, "/cluster")["data_losses"] == []
+        assert request(up, "/cluster")["generation"] < 100
         assert "fail-over" not in str(request(up, "/audit"))
         assert up.end() == 0
         assert "--accept-loss" not in up.said

@@ -19,13 +19,16 @@ def declare(run_id: str) -> None:
 
 def command_for_only_copy(observed: Observation, state: State) -> ChoosePrimary | None:
     """Chooses the declared process, as long as all other servers respond and are empty, and none is a primary."""
-    views = [view for view in observed.views if view.address not in observed.unlisted_addresses]
+    # The servers of the last run never return, so the choice need not allow for their data.
+    addresses = tuple(address for address in observed.addresses if address not in observed.unlisted_addresses)
+    views = tuple(view for view in observed.views if view.address in addresses)
+    this_run = observed._replace(addresses=addresses, views=views, unlisted_addresses=())
     kept = next((view for view in views if view.run_id in _declared_run_ids), None)
     if kept is None or is_owned_by_another(kept, state):
         return None
-    is_any_absent = len(views) < len(observed.addresses) - len(observed.unlisted_addresses)
+    is_any_absent = len(views) < len(addresses)
     if is_any_absent or any(view.is_primary or (view.has_keys and view is not kept) for view in views):
         return None
     # The user may have deleted or replaced the folder of Redis.
     is_current = has_own_data(kept, state) and kept.progress.generation >= state.generation
-    return command_for(kept, observed, state, accepts_loss=not is_current)
+    return command_for(kept, this_run, state, accepts_loss=not is_current)
