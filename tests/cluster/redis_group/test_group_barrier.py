@@ -224,6 +224,18 @@ async def test_read_of_an_uncounted_write_waits_while_redis_refuses_the_count(se
         assert rounds(primary) > before
 
 
+async def test_write_is_counted_after_a_script_flush_and_the_next_one_costs_one_fsync_again(servers):
+    primary = servers[0]
+    async with caller_of(servers) as caller:
+        ask(primary, "SCRIPT", "FLUSH")
+        before = rounds(primary)
+        await caller.send("SET", "key", 1)
+        assert rounds(primary) > before
+        fsyncs = primary.disk.fsyncs
+        await caller.send("SET", "key", 2)
+        assert primary.disk.fsyncs == fsyncs + 1
+
+
 async def test_trailers_leave_the_smallest_congestion_window_to_the_clients(servers):
     async with caller_of(servers) as caller:
         caller.proxy.hold()

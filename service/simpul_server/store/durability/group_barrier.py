@@ -15,6 +15,7 @@ low, and another round follows.
 """
 
 import asyncio
+import hashlib
 from collections import deque
 from typing import Any, NamedTuple
 
@@ -45,6 +46,7 @@ only by its second, so nothing is recorded while another one could still end in 
 
 The first write is DEL, because a full Redis refuses a script only if its first write needs memory.
 """
+_COUNT_IF_CHANGED_SHA = hashlib.sha1(_COUNT_IF_CHANGED.encode(), usedforsecurity=False).hexdigest()
 _COUNT = "redis.call('DEL', KEYS[1]) return redis.call('INCR', KEYS[2])"
 """Replaces _COUNT_IF_CHANGED before WAITAOF, which covers only the writes up to the last one of its connection."""
 
@@ -65,9 +67,12 @@ class GroupBarrier(Barrier):
         self._count = pack(("EVAL", _COUNT, *keys))
         # PUBLISH is not part of the script, which Redis 6.2 would wrap in a transaction that replicas write to disk.
         self._publish = pack(("PUBLISH", partition.rounds, ""))
-        count_if_changed = pack(("EVAL", _COUNT_IF_CHANGED, *keys, connection.incarnation.run_id))
-        self._commands = [count_if_changed, self._publish, INFO]
-        self.trailer = Trailer(self._commands, self._on_trailer_sent)
+        arguments = (*keys, connection.incarnation.run_id)
+        self._commands = [pack(("EVAL", _COUNT_IF_CHANGED, *arguments)), self._publish, INFO]
+        # Redis reads as little as 16 kB of a connection for each fsync, so a trailer must be short. If Redis lacks the
+        # script, the whole round that follows loads it.
+        short_count = pack(("EVALSHA", _COUNT_IF_CHANGED_SHA, *arguments))
+        self.trailer = Trailer([short_count, self._publish, INFO], self._on_trailer_sent)
         self._trailers: deque[_SentTrailer] = deque()
         """Those whose replies have not been read yet, oldest first."""
 
