@@ -34,6 +34,7 @@ NAMES = (
     "streams",
     "outbox",
     "client",
+    "durable",
     "replicas",
     "network",
     "growth",

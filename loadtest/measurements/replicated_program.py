@@ -1,4 +1,4 @@
-"""Calls a second of one asyncio program on the Redis of `simpul init`, and on peers that also wait for their copies."""
+"""Calls a second of one asyncio program on a Redis behind Sentinel, and on peers that also wait for their copies."""
 
 import asyncio
 from collections.abc import AsyncIterator, Iterator

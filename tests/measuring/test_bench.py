@@ -23,6 +23,7 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
         "calls",
         "prefetch",
         "client",
+        "durable",
         "replicas",
         "growth",
         "polling",

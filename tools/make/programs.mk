@@ -1,5 +1,5 @@
 # Installs programs that the tests start. Those from conda-forge and npm go into build/.
-.PHONY: redis servers node bun helm uv axe pyright
+.PHONY: redis servers node bun helm etcd uv axe pyright
 
 ##@ Optional programs for the tests
 
@@ -30,6 +30,9 @@ bun:  ## Install Bun for a test of the TypeScript client; needs micromamba
 
 helm:  ## Install Helm for the tests of the chart; needs micromamba
 	@mkdir -p build; command -v helm > /dev/null || micromamba create -y -q -p $(CURDIR)/build/helm --override-channels -c conda-forge kubernetes-helm
+
+etcd:  ## Install etcd, a peer of make bench; needs micromamba
+	@mkdir -p build; [ -x build/etcd/bin/etcd ] || micromamba create -y -q -p $(CURDIR)/build/etcd --override-channels -c conda-forge etcd
 
 uv:  ## Install uv for make wheels-test; needs micromamba
 	@mkdir -p build; command -v uv > /dev/null || micromamba create -y -q -p $(CURDIR)/build/uv --override-channels -c conda-forge uv
