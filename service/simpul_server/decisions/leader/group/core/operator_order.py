@@ -3,7 +3,7 @@
 from copy import copy
 
 from simpul_server.decisions.leader.group.core import choice
-from simpul_server.decisions.leader.group.core.eligibility import is_owned_by_another
+from simpul_server.decisions.leader.group.core.eligibility import is_log_outdated, is_owned_by_another
 from simpul_server.decisions.leader.group.core.no_choice import NoChoice, OwnedByAnother, describe_progress
 from simpul_server.decisions.leader.group.core.observation import Observation, ambiguous_addresses
 from simpul_server.decisions.leader.group.core.roles import chosen_run_id, chosen_view, why_kept
@@ -53,7 +53,8 @@ def _loses_nothing(view: ServerView, observed: Observation, state: State) -> boo
     if state.group is not None and view in choice.eligible_servers(observed, state):
         return True
     primary = chosen_view(observed.views, state)
-    if primary is not None and not state.is_promoting:
+    is_serving = primary is not None and primary.is_primary and not is_log_outdated(observed.views, state)
+    if is_serving and not state.is_promoting:
         return view is primary  # while that one serves, only a member of its set can stop it from acknowledging
     try:
         return view is choice.best_server(observed, state)
