@@ -6,7 +6,7 @@ from typing import NamedTuple
 import msgspec
 import pytest
 
-from simpul_server.decisions.leader.group.core import best_copy, choice, eligibility, roles, triggers
+from simpul_server.decisions.leader.group.core import best_copy, choice, disks, eligibility, roles, triggers
 from simpul_server.decisions.replicated import rules
 from simpul_server.decisions.replicated.commands import ChoosePrimary, KeepInSync
 from tests.server.decisions.group import model
@@ -142,6 +142,15 @@ BROKEN_RULES = {
         3,
         "a lags|old log|b restarts at once, disk current",
     ),
+    "a server counts before its rewrite has ended": BrokenRule(
+        _replacing("has_data_on_disk", lambda *_: True, disks), "in sync", 1, "c restarts at once, disk current"
+    ),
+    "a restarted member gets its copy while it is counted": BrokenRule(
+        _replacing("_is_still_counted", lambda *_: False, roles), "in sync", 1, "c restarts at once, disk current"
+    ),
+    "after the grace period, any server will do": BrokenRule(
+        _replacing("_is_holder_back", lambda *_: True, best_copy), "minimum 0", 3, "c lags|power fails|grace"
+    ),
     "any server may be overwritten": BrokenRule(_replacing("why_kept", lambda *_: "", roles), "a wrong address", 0, ""),
     "a server with missed writes is overwritten": BrokenRule(
         _replacing("_has_missed_writes", lambda *_: False, roles),
@@ -150,7 +159,7 @@ BROKEN_RULES = {
         "a crashes|b restarts at once, disk snapshot",
     ),
     "the first start ignores the data": BrokenRule(
-        _replacing("first_primary", lambda observed, _: observed.views[0], choice),
+        _replacing("first_primary", lambda observed, _, **__: observed.views[0], choice),
         "entering a group of two",
         1,
         "a restarts at once, disk old",

@@ -4,8 +4,9 @@ from collections.abc import Callable, Iterator
 from functools import partial
 
 from simpul_server.decisions.leader.group.core.operator_order import command_for_order
-from simpul_server.decisions.replicated.commands import ReleaseGroup
+from simpul_server.decisions.replicated.commands import KeepInSync, ReleaseGroup
 from simpul_server.errors import SimpulError
+from simpul_server.store.topology.group_view import UNASSIGNED
 from tests.server.decisions.group.model import (
     ADDRESSES,
     OTHER_PROGRAM,
@@ -103,14 +104,16 @@ def _faults_of(world: World, server: Server) -> Iterator[Event]:
 
 
 def _emptied(server: Server) -> Server:
-    return server.saved()._replace(data=(), is_cut_off=True, needs_full_copy=True)
+    """Redis leaves its old file alone until it has loaded a copy."""
+    return server._replace(data=(), old_file=server.on_disk, is_cut_off=True, needs_full_copy=True)
 
 
 def _with_stale_copy(world: World, server: Server) -> World:
     """Its process and this cluster's mark stay. The model keeps what it had as a detached volume."""
     ids = {"replication_id": "stale", "earlier_replication_id": "", "offset": server.offset + 1}
     stale = server.saved()._replace(data=_data_on(server.data, "old"), detached=server.data, is_cut_off=True, **ids)
-    return world.with_server(stale)._replace(may_need_operator=True)
+    untraceable = world.untraceable | (world.acknowledged if world.log.is_generation_new else set())
+    return world.with_server(stale)._replace(may_need_operator=True, untraceable=untraceable)
 
 
 def _orders(world: World, address: str) -> Iterator[Event]:
@@ -142,13 +145,25 @@ def _delays(world: World) -> Iterator[Event]:
 def repairs(world: World) -> Iterator[Event]:
     """They end a fault, and so are not counted."""
     if world.late is not None:
-        yield "the delayed message arrives", lambda: world._replace(late=None).delivered(world.late)
+        yield "the delayed message arrives", partial(_with_late_message, world)
     for server in world.servers:
         if not server.is_up:
             yield f"{server.address} starts, disk current", lambda server=server: _started(world, server, "current")
         elif server.is_hidden or server.is_cut_off:
             healed = server._replace(is_hidden=False, is_cut_off=False)
             yield f"{server.address} is connected again", lambda healed=healed: world.with_server(healed)
+
+
+def _with_late_message(world: World) -> World:
+    """A set that was proposed before a member needed a full copy counts that member until the leader's next pass."""
+    is_set = isinstance(world.late, KeepInSync)
+    world = world._replace(late=None).delivered(world.late)
+    for member in world.log.members if is_set else ():
+        server = world.at(member.address)
+        lacks_copy = server.run_id != member.run_id or server.needs_full_copy or server.old_file is not None
+        if lacks_copy and server.follows not in ("", UNASSIGNED):
+            world = world.with_server(server._replace(is_copy_unnoticed=True))
+    return world
 
 
 def _stopped(server: Server) -> Server:

@@ -78,6 +78,10 @@ class Server(NamedTuple):
     def on_disk(self) -> Data:
         return self.data if self.old_file is None else self.old_file
 
+    @property
+    def has_failed_to_load(self) -> bool:
+        return self.needs_full_copy and not self.data and not self.is_primary
+
     def saved(self) -> "Server":
         return self._replace(old_file=None, is_copy_unnoticed=False)
 
@@ -371,13 +375,16 @@ class World(NamedTuple):
             if source is not None and (copied := server.copy_of(source)) != server:
                 is_member = any(member.run_id == server.run_id for member in disks.counted_members(self.log.state))
                 is_same_stream = all(source.replication_id == in_sync.replication_id for in_sync in self.log.in_sync)
+                is_unnoticed = server.is_copy_unnoticed or (is_member and is_same_stream)
                 if not server.can_continue(source):
-                    copied = copied._replace(old_file=server.on_disk, is_copy_unnoticed=is_member and is_same_stream)
+                    copied = copied._replace(old_file=server.on_disk, is_copy_unnoticed=is_unnoticed)
+                    return self.overwritten(copied)._replace(is_write_due=True)
                 return self.overwritten(copied)
         return None
 
     def _end_rewrite(self) -> "World | None":
-        return next((self.with_server(server.saved()) for server in self.servers if server.old_file is not None), None)
+        unsaved = (server for server in self.servers if server != server.saved() and not server.has_failed_to_load)
+        return next((self.with_server(server.saved()) for server in unsaved), None)
 
     def _settle_generation(self) -> "World | None":
         """The leader records that the fence has had the time to reach the disks."""

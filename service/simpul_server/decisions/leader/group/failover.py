@@ -23,7 +23,7 @@ from math import inf
 
 from simpul_server.decisions.leader.group.core import choice, roles, triggers
 from simpul_server.decisions.leader.group.core.disks import in_sync_run_ids
-from simpul_server.decisions.leader.group.core.eligibility import eligible_run_ids, has_own_data
+from simpul_server.decisions.leader.group.core.eligibility import has_own_data
 from simpul_server.decisions.leader.group.core.no_choice import NoChoice, OwnedByAnother, require_no_other_owner
 from simpul_server.decisions.leader.group.core.triggers import Trigger
 from simpul_server.decisions.leader.group.only_copy import command_for_only_copy

@@ -75,7 +75,15 @@ def _rank(view: ServerView, observed: Observation, state: State) -> tuple[object
     a cluster that is entering one can differ all the same."""
     is_no_holder = view.address not in _known_holders(observed, state)
     may_lack_writes = is_no_holder and not view.progress.rounds
-    return is_self_appointed(view, state), view.is_backup, may_lack_writes, loading_rank(view, observed), is_no_holder
+    is_unsaved = not view.persistence.is_complete
+    return (
+        is_self_appointed(view, state),
+        view.is_backup,
+        may_lack_writes,
+        loading_rank(view, observed),
+        is_unsaved,
+        is_no_holder,
+    )
 
 
 # Absent servers

@@ -17,6 +17,8 @@ def has_data_on_disk(run_id: str, replication_ids: Collection[str], persistence:
     if persistence.is_complete:
         return True
     proven = {primary.run_id for primary in state.primaries} | {member.run_id for member in counted_members(state)}
+    if state.group is not None and state.is_promoting and not state.group.choice.is_complete:
+        proven.discard(state.group.choice.run_id)  # something has happened to its data
     streams = [in_sync.replication_id for in_sync in state.in_sync or state.primaries]
     return run_id in proven and all(stream in replication_ids for stream in streams)
 
