@@ -258,6 +258,16 @@ def server_address(text: str) -> str:
     return _address(re.sub(r"^[A-Za-z+]+://", "", text), REDIS_PORT)
 
 
+def is_address(text: str) -> bool:
+    """Whether the text is exactly host:port, so that it adds nothing else to a URL, such as a login or an option."""
+    if "%" in text and not text.startswith("["):  # only an IPv6 address has a zone, and redis-py decodes escapes
+        return False
+    try:
+        return _address(text, REDIS_PORT).lower() == text.lower()
+    except ValueError:
+        return False
+
+
 def _address(host_and_port: str, default_port: int) -> str:
     try:
         parts = urlsplit(f"//{host_and_port}")

@@ -61,7 +61,7 @@ def test_cancelling_a_connection_attempt_is_not_an_internal_error(tmp_path: Path
     server = RedisServer(tmp_path / "redis", "redis-7", "--tls-auth-clients", "no")
     port = free_port()
     files = ("--tls-cert-file", str(crt), "--tls-key-file", str(key), "--tls-ca-cert-file", str(crt))
-    there = Server("here", f"rediss://127.0.0.1:{port}?ssl_ca_certs={crt}")
+    there = Server(f"127.0.0.1:{port}", f"rediss://127.0.0.1:{port}?ssl_ca_certs={crt}")
     reported: list[Any] = []
 
     async def give_up_often() -> None:
@@ -147,7 +147,7 @@ def test_certificate_must_match_the_host_name_and_not_its_address(tmp_path: Path
     files = ("--tls-cert-file", str(crt), "--tls-key-file", str(key), "--tls-ca-cert-file", str(crt))
 
     async def connect() -> None:
-        server = Server("here", f"rediss://localhost:{port}?ssl_ca_certs={crt}")
+        server = Server(f"localhost:{port}", f"rediss://localhost:{port}?ssl_ca_certs={crt}")
         (await dial(server, client_name="test", timeout_s=DEADLINE_S)).close()
 
     with redis_server(tmp_path / "redis", "redis-7", "--tls-auth-clients", "no", "--tls-port", str(port), *files):
