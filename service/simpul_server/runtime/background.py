@@ -16,6 +16,8 @@ log = logging.getLogger("simpul.node")
 
 phase_s = system_calls.rng.random()
 """A random offset, so that the nodes on one machine do not all wake at the same time."""
+has_failed = False
+"""Whether the node stops because of a defect. Its supervisor must then see a failure."""
 _TOO_SOON_S = 0.05
 """A timer may fire slightly early, and work that was just done need not be repeated."""
 
@@ -83,8 +85,10 @@ def _failed(task: "asyncio.Task[Any]") -> None:
 
 
 def _ended(task: "asyncio.Task[Any]") -> None:
+    global has_failed  # noqa: PLW0603 - it describes the process
     if task.cancelled():
         return
+    has_failed = True
     error = task.exception()
     log.critical("%s ended unexpectedly; this node stops", task.get_name(), exc_info=error)
     system_calls.stop_process()
