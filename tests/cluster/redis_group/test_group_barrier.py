@@ -18,6 +18,7 @@ from simpul_server.store.connection.multiplexer import Multiplexer
 from simpul_server.store.durability import barrier, wait_connection
 from simpul_server.store.durability.barrier import Copies
 from simpul_server.store.durability.group_barrier import GroupBarrier
+from simpul_server.store.durability.unlisted_replicas import UnlistedReplicas
 from simpul_server.store.durability.wait_connection import WaitConnection
 from tests.cluster.redis_group.status import wait_until_on_disk
 from tests.harness.network.proxy import Proxy, ProxyThread
@@ -108,6 +109,27 @@ async def until_reads_are_free(caller: Caller, primary: DiskMember) -> None:
         return bool(ask(primary, "EXISTS", PARTITION.barrier))
 
     await eventually(is_recorded, "a record of the last count")
+
+
+async def test_replica_outside_the_set_is_awaited_without_a_delegation_and_does_not_count_for_the_minimum(servers):
+    primary, member, outsider = servers
+    async with caller_of(servers) as caller:
+        caller.barrier.unlisted = UnlistedReplicas(lambda: True)
+        caller.barrier.copies = Copies((member.address,), 1)
+        await caller.send("SET", "key", 1)
+        ask(outsider, "REPLICAOF", "NO", "ONE")
+        ticket = caller.send("SET", "key", 2)
+        await two_more_rounds(primary)
+        assert not ticket.done()
+
+        caller.barrier.copies = Copies((), 1)
+        ask(outsider, "REPLICAOF", "127.0.0.1", primary.port)
+        await eventually(lambda: outsider.info()["master_link_status"] == "up", "the copy")
+        await two_more_rounds(primary)
+        assert not ticket.done()
+
+        caller.barrier.copies = Copies((member.address,), 1)
+        await ticket
 
 
 @each_flavour
