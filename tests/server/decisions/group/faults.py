@@ -6,7 +6,6 @@ from functools import partial
 from simpul_server.decisions.leader.group.core.operator_order import command_for_order
 from simpul_server.decisions.replicated.commands import KeepInSync, ReleaseGroup
 from simpul_server.errors import SimpulError
-from simpul_server.store.topology.group_view import UNASSIGNED
 from tests.server.decisions.group.model import (
     ADDRESSES,
     OTHER_PROGRAM,
@@ -161,7 +160,7 @@ def _with_late_message(world: World) -> World:
     for member in world.log.members if is_set else ():
         server = world.at(member.address)
         lacks_copy = server.run_id != member.run_id or server.needs_full_copy or server.old_file is not None
-        if lacks_copy and server.follows not in ("", UNASSIGNED):
+        if lacks_copy:
             world = world.with_server(server._replace(is_copy_unnoticed=True))
     return world
 

@@ -286,7 +286,11 @@ class World(NamedTuple):
             return changed._replace(is_write_due=not message.follows or self.is_write_due)
         world = self._replace(log=self.log.applied(message), is_write_due=True)
         is_choice_replaced = isinstance(message, ChoosePrimary) and world.log != self.log
-        return world._without_accepted_loss(self.log) if is_choice_replaced and self.is_loss_accepted() else world
+        if is_choice_replaced and self.is_loss_accepted():
+            world = world._without_accepted_loss(self.log)
+        if is_choice_replaced and message.choice.accepts_loss and not world.log.state.is_promoting:
+            world = world._without_accepted_loss(world.log)  # it is the primary already, so no generation follows
+        return world
 
     def _without_accepted_loss(self, log: Log) -> "World":
         """The loss that an operator accepted stays accepted if the next order comes before the generation."""
@@ -315,16 +319,18 @@ class World(NamedTuple):
         if not {member.address for member in log.members} <= {replica.address for replica in copies}:
             return world
         members = (self.at(member.address) for member in log.members)
-        world = world._with_acknowledged(write, [primary, *members])
+        world = world._with_acknowledged(
+            write, [primary, *members], is_set_current=log == self.log and not self.unknown_to_log
+        )
         if (serving := world.accepted_primary(world.log)) and serving.address != primary.address:
             raise Violation(f"{primary.address} acknowledged a write after {serving.address} had replaced it")
         return world
 
-    def _with_acknowledged(self, write: str, servers: list[Server]) -> "World":
-        """`servers` have confirmed it, so it must be on their disks, unless the log counts one of them by mistake."""
+    def _with_acknowledged(self, write: str, servers: list[Server], *, is_set_current: bool) -> "World":
+        """`servers` have confirmed it, so it must be on their disks, unless the node has an outdated set."""
         unsaved = [server for server in servers if server.old_file is not None]
         for server in unsaved:
-            if not (server.is_copy_unnoticed or self.unknown_to_log):
+            if is_set_current and not server.is_copy_unnoticed:
                 raise Violation(f"an acknowledged write is not on the disk of {server.address}")
         untraceable = self.untraceable | {write} if unsaved else self.untraceable
         return self._replace(acknowledged=self.acknowledged | {write}, untraceable=untraceable)
@@ -364,7 +370,9 @@ class World(NamedTuple):
 
     def _change_role(self) -> "World | None":
         for view, follows in roles.next_changes(self.observed.views, self.log.state):
-            return self._replace(in_flight=RoleCommand(view.address, view.run_id, follows))
+            is_demoted_primary = not follows and not self.log.state.is_promoting
+            world = self._without_writes_after_backup() if is_demoted_primary else self
+            return world._replace(in_flight=RoleCommand(view.address, view.run_id, follows))
         return None
 
     def _copy(self) -> "World | None":
@@ -486,8 +494,9 @@ class World(NamedTuple):
         world = self.with_server(server)
         old_data = self.at(server.address).data
         erased = writes_in(old_data).difference(*map(writes_in, world.copies()))
-        # Data with a generation is the group's own: an operator has made that server the primary.
-        if OTHER_PROGRAM in erased and not generation_in(old_data):
+        # The data is the group's own once an operator has made that server the primary.
+        was_chosen = server.run_id in self.log.state.group.chosen_run_ids if self.log.state.group else False
+        if OTHER_PROGRAM in erased and not (generation_in(old_data) or was_chosen):
             raise Violation(f"the data of another program on {server.address} was overwritten")
         if erased & (self.acknowledged | self.given_up) and not self.is_loss_accepted():
             raise Violation(f"the last copy of an acknowledged write was overwritten on {server.address}")
@@ -524,6 +533,12 @@ class World(NamedTuple):
         if command.choice.is_complete and self.has_used_primary:
             overlooked = self.unknown_to_log - writes_in(chosen.data)
         return self._replace(acknowledged=self.acknowledged - hidden - overlooked, given_up=given_up - overlooked)
+
+    def _without_writes_after_backup(self) -> "World":
+        """The fourth exception also holds for the primary that such a log names. It is promoted again without a choice,
+        unless a server that responds has a later generation."""
+        seen = (writes_in(server.data) for server in self.servers if server.responds)
+        return self._replace(acknowledged=self.acknowledged - self.unknown_to_log.difference(*seen))
 
     def _compared(self, command: ChoosePrimary) -> list[Server]:
         """The servers whose data a choice must take into account: those that respond, and those it must wait for."""
