@@ -6,6 +6,7 @@ import msgspec
 import pytest
 from playwright.sync_api import Page, expect
 
+from simpul_server.api.visibility import ALL_NAMES
 from simpul_server.cluster.early_warnings import _topic_warnings
 from simpul_server.queue.admin.inspect import TopicState
 from tests.console.helpers import changed_response, lock_waiter
@@ -89,7 +90,7 @@ def test_blocking_job_and_its_backlog_are_one_problem(page: Page, node: NodeProc
 @pytest.mark.usefixtures("orders")
 def test_warning_is_left_out_only_for_a_listed_topic(page: Page, node: NodeProcess) -> None:
     listed = msgspec.json.decode(node.get("/queue/orders").body, type=TopicState)
-    warnings = _topic_warnings([listed, msgspec.structs.replace(listed, topic="unlisted")])
+    warnings = _topic_warnings([listed, msgspec.structs.replace(listed, topic="unlisted")], ALL_NAMES)
     with changed_response(page, "**/cluster", early_warnings=msgspec.to_builtins(list(warnings))):
         expect(stuck(page, "orders")).to_be_visible()
         expect(page.get_by_role("alert")).to_contain_text("unlisted")

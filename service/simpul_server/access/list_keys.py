@@ -4,8 +4,10 @@ import msgspec
 
 from simpul_server.access.context import AccessContext
 from simpul_server.access.keyless import Keyless
+from simpul_server.api.caller import Caller
 from simpul_server.api.read import read
 from simpul_server.api.scope import Need
+from simpul_server.api.visibility import Visibility
 
 
 class KeyAbout(msgspec.Struct):
@@ -16,7 +18,7 @@ class KeyAbout(msgspec.Struct):
     name: str
     """Name of the client."""
     allow: tuple[str, ...]
-    """Scopes of the key."""
+    """Scopes of the key. A prefix that the caller's scopes do not cover is a pseudonym."""
     tenant: str | None
     """Tenant whose quotas the key uses."""
     created_at_ms: int
@@ -53,13 +55,14 @@ class KeyList(msgspec.Struct):
     ),
     asks_redis=False,
 )
-async def list_keys(access: AccessContext) -> KeyList:
+async def list_keys(access: AccessContext, visibility: Visibility, caller: Caller) -> KeyList:
     """List all keys of the cluster, and the clients that still use this node without a key."""
+    names = visibility.of(caller.access)
     keys = [
         KeyAbout(
             key_id=key_id,
             name=key.name,
-            allow=key.scopes,
+            allow=tuple(map(names.shown_scope, key.scopes)),
             tenant=key.tenant or None,
             created_at_ms=key.created_at_ms,
             expires_at_ms=key.expires_at_ms or None,

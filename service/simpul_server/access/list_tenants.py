@@ -3,8 +3,10 @@
 import msgspec
 
 from simpul_server.access.context import AccessContext
+from simpul_server.api.caller import Caller
 from simpul_server.api.read import read
 from simpul_server.api.scope import Need
+from simpul_server.api.visibility import Visibility
 
 
 class TenantAbout(msgspec.Struct):
@@ -13,7 +15,7 @@ class TenantAbout(msgspec.Struct):
     tenant: str
     """Name of the tenant."""
     prefix: str
-    """Prefix of the names that belong to the tenant."""
+    """Prefix of the names that belong to the tenant; a pseudonym if the caller's scopes do not cover it."""
     requests_per_s: int | None
     """Requests per second that its keys may send to each node; null for no limit."""
     parked_max: int | None
@@ -38,13 +40,14 @@ class TenantList(msgspec.Struct):
     example=TenantList([TenantAbout("shop", "shop/", 500, None, 3, 0)]),
     asks_redis=False,
 )
-async def list_tenants(access: AccessContext) -> TenantList:
+async def list_tenants(access: AccessContext, visibility: Visibility, caller: Caller) -> TenantList:
     """List all tenants with their quotas and their use of this node."""
+    names = visibility.of(caller.access)
     return TenantList(
         [
             TenantAbout(
                 name,
-                tenant.prefix,
+                tenant.prefix if names.sees_tenant_prefix(tenant.prefix) else names.pseudonym(tenant.prefix),
                 tenant.requests_per_s or None,
                 tenant.parked_max or None,
                 access.quotas.of(name).parked["requests"],

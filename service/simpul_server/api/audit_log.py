@@ -54,7 +54,8 @@ class AuditEntry(msgspec.Struct):
     action: str
     """Path of the request."""
     about: dict[str, Any]
-    """Contents of the request, or the reason for the refusal."""
+    """Contents of the request, or the reason for the refusal. If they have a name that the caller's scopes do not
+    cover, there is `hidden: true` instead, and the `code` and `scope` of a refusal."""
 
 
 class _WriteBudget:

@@ -116,6 +116,10 @@ class Access:
         """
         return name.startswith(self._prefixes[verb])
 
+    def prefixes(self, verb: str) -> tuple[str, ...]:
+        """The prefixes of the names for which the caller has this permission."""
+        return self._prefixes[verb]
+
     def beginnings(self, verb: str) -> tuple[bytes, ...]:
         """The prefixes of the names for which the caller has this permission, as in Redis keys."""
         return tuple(prefix.encode() for prefix in self._prefixes[verb])

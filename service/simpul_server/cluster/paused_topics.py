@@ -4,6 +4,7 @@ import math
 
 import msgspec
 
+from simpul_server.api.visibility import VisibleNames
 from simpul_server.queue.listing.list_topics import TopicListing
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.recent_result import RecentResult
@@ -18,13 +19,18 @@ class PausedTopic(msgspec.Struct):
     """A topic or a subscription that is paused."""
 
     topic: str
-    """Name of the topic."""
+    """Name of the topic. Without `queue:read` for it, this and the subscription are pseudonyms."""
     subscription: str | None
     """Name of the subscription; null for the topic itself."""
     paused_in: bool
     """Whether publishing is paused."""
     paused_out: bool
     """Whether deliveries are paused."""
+
+
+def _as_seen(paused: PausedTopic, names: VisibleNames) -> PausedTopic:
+    subscription = paused.subscription and names.shown_in_topic(paused.topic, paused.subscription)
+    return msgspec.structs.replace(paused, topic=names.shown_topic(paused.topic), subscription=subscription)
 
 
 class PausedTopics:
@@ -35,14 +41,15 @@ class PausedTopics:
         self._paused = RecentResult("listing paused topics", self._read)
         self._checked_s = -math.inf
 
-    async def current(self, *, is_store_usable: bool) -> list[PausedTopic] | None:
+    async def current(self, names: VisibleNames, *, is_store_usable: bool) -> list[PausedTopic] | None:
         """The first paused topics by name. None if Redis refuses requests, or if no recent check has succeeded."""
         if not is_store_usable:
             return None
         if self._paused.value is None or steady_s() - self._checked_s >= CACHED_S:
             await self._paused.refresh(WAIT_S)
             self._checked_s = steady_s()
-        return self._paused.value
+        paused = self._paused.value
+        return None if paused is None else [_as_seen(topic, names) for topic in paused]
 
     async def _read(self) -> list[PausedTopic]:
         paused = []

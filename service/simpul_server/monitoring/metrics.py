@@ -8,8 +8,11 @@ from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, GCCollecto
 from prometheus_client.core import Metric
 from prometheus_client.registry import Collector
 
+from simpul_server.api.caller import Caller
 from simpul_server.api.read import Text, read
 from simpul_server.api.scope import Need
+from simpul_server.api.visibility import Visibility, VisibleNames
+from simpul_server.monitoring.hidden_labels import as_seen
 from simpul_server.runtime.clock import busy_s, steady_s
 from simpul_server.runtime.shielding import shielded
 from simpul_server.runtime.time_slices import TimeSlice
@@ -30,7 +33,8 @@ class _Collected(Collector):
 
 
 class Metrics:
-    """Renders all metrics as text. Concurrent requests share one page, which is rendered after they arrived.
+    """Renders all metrics as text. Concurrent requests that see the same names share one page, which is rendered
+    after they arrived.
 
     A pause follows each render, so rendering takes at most a fifth of the node's time, however many clients scrape.
     """
@@ -43,24 +47,25 @@ class Metrics:
         GCCollector(registry=self.registry)
         self._refresh = refresh
         self._making = asyncio.Lock()
-        self._next: asyncio.Task[bytes] | None = None
+        self._next: dict[VisibleNames, asyncio.Task[bytes]] = {}
         self._pauses_until_s = 0.0
 
-    async def page(self) -> bytes:
-        if self._next is None:
-            self._next = asyncio.create_task(self._make(), name="metrics")
-        return await shielded(self._next)
+    async def page(self, names: VisibleNames) -> bytes:
+        if names not in self._next:
+            self._next[names] = asyncio.create_task(self._make(names), name="metrics")
+        return await shielded(self._next[names])
 
-    async def _make(self) -> bytes:
+    async def _make(self, names: VisibleNames) -> bytes:
         async with self._making:
             try:
                 await self._refresh()
                 await asyncio.sleep(self._pauses_until_s - steady_s())
             finally:
-                self._next = None  # requests from here on get a later page
+                del self._next[names]  # requests from here on get a later page
             texts, took_s, turn, began_s = [], 0.0, TimeSlice(), busy_s()
             for metric in self.registry.collect():
-                texts.append(generate_latest(_Collected(lambda metric=metric: [metric])))  # type: ignore[misc]
+                seen = as_seen(metric, names)
+                texts.append(generate_latest(_Collected(lambda seen=seen: [seen])))  # type: ignore[misc]
                 if turn.is_over:
                     took_s += busy_s() - began_s
                     await turn.yield_to_loop()
@@ -76,6 +81,6 @@ class Metrics:
     example='simpul_requests_total{endpoint="/lock/acquire",status="200"} 17.0\n',
     asks_redis=False,
 )
-async def metrics(page: Metrics) -> Text:
+async def metrics(page: Metrics, visibility: Visibility, caller: Caller) -> Text:
     """Return all metrics as Prometheus text."""
-    return Text(await page.page(), CONTENT_TYPE_LATEST)
+    return Text(await page.page(visibility.of(caller.access)), CONTENT_TYPE_LATEST)

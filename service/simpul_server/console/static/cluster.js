@@ -88,7 +88,7 @@ export function Cluster() {
     <details><summary>Settings</summary><${Json} value=${value.settings} /></details>`;
 }
 
-const aboutWhat = ({ topic, resource, name, key_id, version }) => topic ?? resource ?? name ?? key_id ?? version ?? "–";
+const aboutWhat = ({ topic, resource, name, key_id, version, hidden }) => topic ?? resource ?? name ?? key_id ?? version ?? (hidden ? "hidden from this key" : "–");
 
 export function Audit() {
   const { value, error } = useLive(() => get("/audit"), []);

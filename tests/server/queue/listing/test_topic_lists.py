@@ -6,6 +6,7 @@ from typing import Any, cast
 
 import pytest
 
+from simpul_server.api.visibility import ALL_NAMES
 from simpul_server.cluster import paused_topics
 from simpul_server.error_registry import StoreLoading
 from simpul_server.keys import Keys
@@ -128,7 +129,7 @@ async def test_pauses_for_the_status_are_found_without_sorting_all_topics(
     monkeypatch.delattr(list_topics, "_sorted_in_chunks")
     monkeypatch.setattr(paused_topics, "WAIT_S", DEADLINE_S)
     listing = list_topics.TopicListing(direct_node.scripts, direct_node.keys, direct_node.queues.rates)
-    paused = await paused_topics.PausedTopics(listing).current(is_store_usable=True)
+    paused = await paused_topics.PausedTopics(listing).current(ALL_NAMES, is_store_usable=True)
     assert [topic.topic for topic in paused or ()] == ["audit", "billing"]
 
 
