@@ -10,7 +10,8 @@ from tests.cluster.redis.replicas.test_replica_setups import checked_risks, prim
 from tests.cluster.redis.reported_status import risks
 from tests.cluster.write_probes import PUBLISH
 from tests.harness.clients.traffic import ok
-from tests.harness.support import DEADLINE_S, cluster, free_port, wait_until
+from tests.harness.redis.redis_servers import ask, redis_cluster
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, cluster, free_port, wait_until
 
 
 @pytest.mark.slow
@@ -19,6 +20,18 @@ def test_replica_that_announces_a_host_in_brackets_is_unreachable(tmp_path: Path
         assert "is not host:port" in checked_risks(primary)["replica_unknown"]
         with cluster(tmp_path, primary.url, nodes=1) as (node,):
             wait_until(lambda: "is not host:port" in risks(node).get("replica_unknown", ""), "the warning")
+            ok(node.post(*PUBLISH))
+
+
+@pytest.mark.release
+def test_node_serves_a_redis_cluster_whose_replicas_announce_a_host_in_brackets(tmp_path: Path) -> None:
+    with redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, replicas=1) as redis:
+        for server in redis.servers:
+            if server not in redis.primaries:
+                ask(server, "CONFIG", "SET", "replica-announce-ip", "[::1]")
+                ask(server, "CLIENT", "KILL", "TYPE", "master")
+        with cluster(tmp_path, redis.url, nodes=1) as (node,):
+            wait_until(lambda: b"is not host:port" in node.get("/cluster").body, "the warning")
             ok(node.post(*PUBLISH))
 
 

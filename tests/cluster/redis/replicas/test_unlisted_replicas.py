@@ -4,6 +4,8 @@ from pathlib import Path
 
 import pytest
 
+from simpul_server.store.durability.replication import Replication
+from simpul_server.store.durability.unlisted_replicas import UnlistedReplicas
 from tests.cluster.redis.replicas.test_replica_setups import BACKUP, primary_with
 from tests.cluster.redis.reported_status import in_sync_ports, view
 from tests.cluster.redis.simulated_replicas import with_replicas
@@ -60,6 +62,13 @@ def test_writes_without_a_majority_do_not_wait_for_a_replica_that_hung_before(cl
         other.hang()
     cluster.pass_time(DELEGATION_S + 3)
     assert put_status(node) == 200
+
+
+def test_download_of_a_snapshot_is_not_awaited() -> None:
+    """It is listed as a replica, but confirms no offset."""
+    unlisted = UnlistedReplicas(lambda: True)
+    unlisted.observe(Replication(9, {"tool:0": 0, "replica:1": 5}, {"tool:0": 0, "replica:1": 0}, frozenset()))
+    assert unlisted.addresses == {"replica:1"}
 
 
 @pytest.mark.release
