@@ -10,6 +10,7 @@ from simpul_server.decisions.leader.group.core import best_copy, choice, disks, 
 from simpul_server.decisions.replicated import rules
 from simpul_server.decisions.replicated.commands import ChoosePrimary, KeepInSync
 from tests.server.decisions.group import model
+from tests.server.decisions.group.server import Server
 
 Break = Callable[[pytest.MonkeyPatch], None]
 
@@ -43,8 +44,8 @@ def _eligible_without(*checks: str) -> Break:
 
 
 def _starting_as_primary(patch: pytest.MonkeyPatch) -> None:
-    restarted = model.Server.restarted
-    patch.setattr(model.Server, "restarted", lambda server, data: restarted(server, data)._replace(follows=""))
+    restarted = Server.restarted
+    patch.setattr(Server, "restarted", lambda server, data: restarted(server, data)._replace(follows=""))
 
 
 def _ignoring_expected(kind: type) -> Break:

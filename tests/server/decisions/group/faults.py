@@ -6,16 +6,9 @@ from functools import partial
 from simpul_server.decisions.leader.group.core.operator_order import command_for_order
 from simpul_server.decisions.replicated.commands import KeepInSync, ReleaseGroup
 from simpul_server.errors import SimpulError
-from tests.server.decisions.group.model import (
-    ADDRESSES,
-    OTHER_PROGRAM,
-    Data,
-    RoleCommand,
-    Server,
-    World,
-    generation_in,
-    writes_in,
-)
+from tests.server.decisions.group import invariants
+from tests.server.decisions.group.model import ADDRESSES, RoleCommand, World
+from tests.server.decisions.group.server import OTHER_PROGRAM, Data, Server, generation_in, writes_in
 
 Event = tuple[str, Callable[[], World]]
 DISKS = ("current", "unflushed", "snapshot", "old", "empty", "detached")
@@ -32,7 +25,7 @@ def faults(world: World) -> Iterator[Event]:
                 yield f"{server.address} {verb}, disk {disk}", partial(_started, world, server, disk)
     if world.in_flight is not None and world.late is None:
         yield from _delays(world)
-    if world.backup_log not in (None, world.log) and not world.is_loss_accepted():
+    if world.backup_log not in (None, world.log) and not invariants.is_loss_accepted(world):
         yield "the nodes start from an old log", partial(_with_old_log, world)
     if all(server.is_up for server in world.servers):
         yield "the power fails", partial(_without_power, world)
@@ -94,7 +87,7 @@ def _faults_of(world: World, server: Server) -> Iterator[Event]:
     if world.source_of(server) is not None:
         lagging = server._replace(is_cut_off=True)
         yield f"{name} lags", lambda: world.with_server(lagging)
-        yield f"a full copy to {name} fails", lambda: world.overwritten(_emptied(server))
+        yield f"a full copy to {name} fails", lambda: invariants.overwritten(world, _emptied(server))
         yield f"{name} lags beyond the backlog", lambda: world.with_server(lagging._replace(needs_full_copy=True))
         if _can_start_with(server, "old"):
             yield f"{name} is made to copy a stale server", partial(_with_stale_copy, world, server)

@@ -1,4 +1,4 @@
-"""Enumerates the histories of a replication group, and checks the invariants of model.py in each.
+"""Enumerates the histories of a replication group, and checks invariants.py in each.
 
     python -m tests.server.decisions.group.histories --faults 2
     python -m tests.server.decisions.group.histories --faults 6 --random 20000
@@ -16,7 +16,8 @@ from typing import NamedTuple
 
 from simpul_server.decisions.replicated.commands import ChoosePrimary
 from tests.server.decisions.group.faults import STARTS, Event, faults, repairs
-from tests.server.decisions.group.model import RoleCommand, Violation, World
+from tests.server.decisions.group.invariants import Violation, require_recovery, require_service
+from tests.server.decisions.group.model import RoleCommand, World
 
 _STEPS_MAX = 400
 """A history with more steps is a loop."""
@@ -39,9 +40,9 @@ class _Visit(NamedTuple):
                 raise Violation("the recovery never ends")
             world = happen()
             if world is None:
-                self.world.require_service()
+                require_service(self.world)
                 if not any(repairs(self.world)):
-                    self.world.require_recovery()
+                    require_recovery(self.world)
         except Violation as violation:
             raise Violation(f"{violation}, after:\n{_story(_Visit(self.world, self, description))}") from None
         return world and _Visit(_normalized(world, is_event=bool(description)), self, description, self.steps + 1)

@@ -1,11 +1,12 @@
 """A model of a replication group: three servers, the log, the leader, and nodes that write.
 
-The choices and role changes are those of `decisions/leader/group/core`, and the log applies its real rules. Redis and
-the upkeep of the in-sync set are modelled. `World.step` takes the next step of the recovery, and faults.py can strike
-between any two. A command or a proposal takes two steps, so that a fault can also come between a view and its effect.
+The choices and role changes are those of `decisions/leader/group/core`, and log.py applies the log's real rules. Redis
+(server.py) and the upkeep of the in-sync set are modelled. invariants.py says what must hold.
+
+`World.step` takes the next step of the recovery, and faults.py can strike between any two. A command or a proposal
+takes two steps, so that a fault can also come between a view and its effect.
 """
 
-from functools import lru_cache
 from typing import NamedTuple
 
 import msgspec
@@ -13,194 +14,22 @@ import msgspec
 from simpul_server.decisions.leader.group.core import choice, disks, first_sets, roles, triggers
 from simpul_server.decisions.leader.group.core.no_choice import NoChoice
 from simpul_server.decisions.leader.group.core.observation import Observation
-from simpul_server.decisions.replicated import rules
 from simpul_server.decisions.replicated.commands import (
     AcceptedPrimary,
     BeginGeneration,
     ChoosePrimary,
     InSync,
     KeepInSync,
-    Place,
     RaiseGeneration,
     Replica,
 )
-from simpul_server.decisions.replicated.state import Generation, GroupState, State
-from simpul_server.store.durability.persistence import Persistence
-from simpul_server.store.topology.group_view import UNASSIGNED, Progress, ServerView
+from simpul_server.store.topology.group_view import UNASSIGNED
+from tests.server.decisions.group import invariants
+from tests.server.decisions.group.invariants import Violation
+from tests.server.decisions.group.log import Log
+from tests.server.decisions.group.server import Server, generation_in, view_of, writes_in
 
 ADDRESSES = ("a", "b", "c")
-CLUSTER = "ours"
-OTHER_PROGRAM = "a key of another program"
-
-Data = tuple[int | str, ...]
-"""What a server has applied. A number is the fence of that generation, and a text is a write."""
-
-
-class Violation(Exception):
-    """An invariant does not hold."""
-
-
-def writes_in(data: Data) -> set[str]:
-    return {entry for entry in data if isinstance(entry, str)}
-
-
-def generation_in(data: Data) -> int:
-    return next((entry for entry in reversed(data) if isinstance(entry, int)), 0)
-
-
-class Server(NamedTuple):
-    address: str
-    data: Data = ()
-    follows: str = UNASSIGNED
-    starts: int = 0
-    promotions: int = 0
-    replication_id: str = ""
-    earlier_replication_id: str = ""
-    offset: int = 0
-    has_backlog: bool = False
-    is_up: bool = True
-    is_hidden: bool = False
-    """Whether the leader cannot reach it. The other nodes and servers can."""
-    is_cut_off: bool = False
-    """Whether it receives nothing from the server that it follows."""
-    is_backup: bool = False
-    owner: str = ""
-    detached: Data | None = None
-    """A volume that it had before, and that may come back."""
-    old_file: Data | None = None
-    """What its disk has, from a full copy until the rewrite of its append-only file ends."""
-    needs_full_copy: bool = False
-    is_copy_unnoticed: bool = False
-    """Whether it got that copy by itself as a member of the set, and the leader has not probed it since."""
-    fsyncs_always: bool = False
-
-    @property
-    def on_disk(self) -> Data:
-        return self.data if self.old_file is None else self.old_file
-
-    @property
-    def has_failed_to_load(self) -> bool:
-        return self.needs_full_copy and not self.data and not self.is_primary
-
-    def saved(self) -> "Server":
-        return self._replace(old_file=None, is_copy_unnoticed=False)
-
-    @property
-    def run_id(self) -> str:
-        return f"{self.address}{self.starts}"
-
-    @property
-    def is_primary(self) -> bool:
-        return self.is_up and not self.follows
-
-    @property
-    def responds(self) -> bool:
-        return self.is_up and not self.is_hidden
-
-    def restarted(self, data: Data) -> "Server":
-        """Without the ids and the offset of its stream, which an append-only file does not keep."""
-        loaded = self.saved()._replace(data=data, needs_full_copy=False)
-        started = loaded._replace(follows=UNASSIGNED, starts=self.starts + 1, promotions=0, is_up=True)
-        return started._replace(
-            replication_id=started.run_id, earlier_replication_id="", offset=0, has_backlog=False, is_cut_off=False
-        )
-
-    def with_backlog(self) -> "Server":
-        """A primary begins a new stream when its first replica connects, and forgets both ids."""
-        return self._replace(has_backlog=True, replication_id=f"{self.replication_id}+", earlier_replication_id="")
-
-    def replicating(self, follows: str) -> "Server":
-        """The effect of REPLICAOF."""
-        if follows or not self.follows:
-            return self._replace(follows=follows)
-        return self._replace(
-            follows="",
-            promotions=self.promotions + 1,
-            replication_id=f"{self.run_id}.{self.promotions + 1}",
-            earlier_replication_id=self.replication_id,
-        )
-
-    def can_continue(self, source: "Server") -> bool:
-        """Whether it needs no full copy."""
-        is_behind = self.data == source.data[: len(self.data)]
-        is_same_stream = self.replication_id == source.replication_id
-        is_earlier_stream = self.replication_id == source.earlier_replication_id and is_behind
-        return (is_same_stream or is_earlier_stream) and not self.needs_full_copy
-
-    def copy_of(self, source: "Server") -> "Server":
-        """It keeps its earlier id only if the source can continue its stream."""
-        earlier_id = (
-            self.earlier_replication_id if self.replication_id == source.replication_id else self.replication_id
-        )
-        return self._replace(
-            data=source.data,
-            offset=source.offset,
-            owner=source.owner,
-            has_backlog=True,
-            needs_full_copy=False,
-            replication_id=source.replication_id,
-            earlier_replication_id=earlier_id if self.can_continue(source) else "",
-        )
-
-
-@lru_cache(maxsize=1 << 16)
-def view_of(server: Server) -> ServerView:
-    generation = generation_in(server.data)
-    return ServerView(
-        server.address,
-        server.run_id,
-        server.follows,
-        server.replication_id,
-        server.earlier_replication_id,
-        server.offset,
-        has_keys=bool(server.data),
-        cluster_id=CLUSTER if generation else "",
-        progress=Progress(generation, len(writes_in(server.data)) if generation else 0),
-        owner=server.owner,
-        is_backup=server.is_backup and bool(server.follows),
-        persistence=Persistence(is_rewriting=server.old_file is not None),
-        fsyncs_always=server.fsyncs_always,
-    )
-
-
-class Log(NamedTuple):
-    """The part of the replicated state that a group uses, in a form that can be hashed."""
-
-    generation: int = 0
-    primary: AcceptedPrimary | None = None
-    in_sync: tuple[InSync, ...] = ()
-    index: int = 0
-    group: bytes = msgspec.msgpack.encode(None)
-
-    def applied(self, command) -> "Log":
-        state = _state_of.__wrapped__(self)
-        if rules.RULES[type(command)](state, command, Place(self.index + 1, 0)).code != "ok":
-            return self
-        primary = state.primaries[0] if state.primaries else None
-        return Log(state.generation, primary, state.in_sync, state.in_sync_index, msgspec.msgpack.encode(state.group))
-
-    @property
-    def state(self) -> State:
-        return _state_of(self)
-
-    @property
-    def members(self) -> tuple[Replica, ...]:
-        return self.in_sync[0].replicas if self.in_sync else ()
-
-    @property
-    def is_generation_new(self) -> bool:
-        return any(in_sync.saved_generation is not None for in_sync in self.in_sync)
-
-
-@lru_cache(maxsize=1 << 16)
-def _state_of(log: Log) -> State:
-    return State(
-        cluster_id=CLUSTER,
-        generations=[Generation(log.generation, "", 0, (log.primary,))] if log.primary else [],
-        in_sync=log.in_sync,
-        in_sync_index=log.index,
-        group=msgspec.msgpack.decode(log.group, type=GroupState | None),
-    )
 
 
 class RoleCommand(NamedTuple):
@@ -286,7 +115,7 @@ class World(NamedTuple):
             return changed._replace(is_write_due=not message.follows or self.is_write_due)
         world = self._replace(log=self.log.applied(message), is_write_due=True)
         is_choice_replaced = isinstance(message, ChoosePrimary) and world.log != self.log
-        if is_choice_replaced and self.is_loss_accepted():
+        if is_choice_replaced and invariants.is_loss_accepted(self):
             world = world._without_accepted_loss(self.log)
         if is_choice_replaced and message.choice.accepts_loss and not world.log.state.is_promoting:
             world = world._without_accepted_loss(world.log)  # it is the primary already, so no generation follows
@@ -362,7 +191,7 @@ class World(NamedTuple):
             return None
 
     def proposing(self, command: ChoosePrimary) -> "World":
-        world = self._within_stated_limits(command)._replace(in_flight=command)
+        world = invariants.within_stated_limits(self, command)._replace(in_flight=command)
         # The last, unacknowledged writes of an absent primary look like missed ones, if the log may be outdated or the
         # other disks may have lost some.
         is_in_doubt = command.choice.is_complete or (self.is_grace_over and not self.servers[0].fsyncs_always)
@@ -371,7 +200,7 @@ class World(NamedTuple):
     def _change_role(self) -> "World | None":
         for view, follows in roles.next_changes(self.observed.views, self.log.state):
             is_demoted_primary = not follows and not self.log.state.is_promoting
-            world = self._without_writes_after_backup() if is_demoted_primary else self
+            world = invariants.without_writes_after_backup(self) if is_demoted_primary else self
             return world._replace(in_flight=RoleCommand(view.address, view.run_id, follows))
         return None
 
@@ -386,8 +215,8 @@ class World(NamedTuple):
                 is_unnoticed = server.is_copy_unnoticed or (is_member and is_same_stream)
                 if not server.can_continue(source):
                     copied = copied._replace(old_file=server.on_disk, is_copy_unnoticed=is_unnoticed)
-                    return self.overwritten(copied)._replace(is_write_due=True)
-                return self.overwritten(copied)
+                    return invariants.overwritten(self, copied)._replace(is_write_due=True)
+                return invariants.overwritten(self, copied)
         return None
 
     def _end_rewrite(self) -> "World | None":
@@ -434,7 +263,7 @@ class World(NamedTuple):
         if log == self.log:
             return None
         world = self._replace(log=log, lagging_log=self.log if self.log.primary else None, has_used_primary=True)
-        return world._replace(is_grace_over=False).taken_over_by(primary)
+        return invariants.taken_over_by(world._replace(is_grace_over=False), primary)
 
     def _fence(self) -> "World | None":
         primary = self.accepted_primary(self.log)
@@ -479,95 +308,6 @@ class World(NamedTuple):
         server = self.at(member.address)
         is_connected = server.is_up and server.run_id == member.run_id and server.follows not in ("", UNASSIGNED)
         return is_connected and server.is_cut_off and not server.needs_full_copy
-
-    # The invariants
-
-    def copies(self) -> list[Data]:
-        return [data for server in self.servers for data in (server.data, server.detached) if data]
-
-    def is_loss_accepted(self) -> bool:
-        state = self.log.state
-        return state.is_promoting and state.group.choice.accepts_loss
-
-    def overwritten(self, server: Server) -> "World":
-        """The world in which replication has replaced the data of this server. The last copy of a write must stay."""
-        world = self.with_server(server)
-        old_data = self.at(server.address).data
-        erased = writes_in(old_data).difference(*map(writes_in, world.copies()))
-        # The data is the group's own once an operator has made that server the primary.
-        was_chosen = server.run_id in self.log.state.group.chosen_run_ids if self.log.state.group else False
-        if OTHER_PROGRAM in erased and not (generation_in(old_data) or was_chosen):
-            raise Violation(f"the data of another program on {server.address} was overwritten")
-        if erased & (self.acknowledged | self.given_up) and not self.is_loss_accepted():
-            raise Violation(f"the last copy of an acknowledged write was overwritten on {server.address}")
-        return world
-
-    def taken_over_by(self, primary: Server) -> "World":
-        """A new primary must have each acknowledged write that any server has, also on a detached volume."""
-        kept = self.acknowledged & writes_in(primary.data)
-        if self.log.state.group.choice.accepts_loss:
-            return self._replace(acknowledged=kept, given_up=frozenset(), lagging_log=None)
-        if (self.acknowledged - kept) & set().union(*map(writes_in, self.copies())):
-            raise Violation(f"{primary.address} became the primary without an acknowledged write that a server has")
-        return self._replace(acknowledged=kept)
-
-    def _within_stated_limits(self, command: ChoosePrimary) -> "World":
-        """The only exceptions from the invariants, as in "What can still be lost" of docs/operate/replicas.md. Each
-        needs a write that a disk or the log has lost without a trace."""
-        chosen, lost = self.at(command.choice.address), self.acknowledged & self.untraceable
-
-        # 1. The write is only on a server or a volume that is away. The new primary lacks it, but that copy stays.
-        hidden = lost.difference(*(writes_in(server.data) for server in self._compared(command)))
-        given_up = self.given_up | hidden
-
-        # 2. That server runs, and replicates another one. Redis then copies the new primary by itself.
-        following = (s for s in self.servers if s.is_up and s.is_hidden and s.follows not in ("", UNASSIGNED))
-        given_up = given_up.difference(*(writes_in(server.data) for server in following))
-
-        # 3. The grace period is over, and the others fsync always. The write is taken for an unacknowledged one.
-        if self.is_grace_over and chosen.fsyncs_always:
-            given_up -= hidden
-
-        # 4. The log is from a backup, and names a replica as complete that is not.
-        overlooked = frozenset()
-        if command.choice.is_complete and self.has_used_primary:
-            overlooked = self.unknown_to_log - writes_in(chosen.data)
-        return self._replace(acknowledged=self.acknowledged - hidden - overlooked, given_up=given_up - overlooked)
-
-    def _without_writes_after_backup(self) -> "World":
-        """The fourth exception also holds for the primary that such a log names. It is promoted again without a choice,
-        unless a server that responds has a later generation."""
-        seen = (writes_in(server.data) for server in self.servers if server.responds)
-        return self._replace(acknowledged=self.acknowledged - self.unknown_to_log.difference(*seen))
-
-    def _compared(self, command: ChoosePrimary) -> list[Server]:
-        """The servers whose data a choice must take into account: those that respond, and those it must wait for."""
-        awaited, group = set(), self.log.state.group
-        if group is not None and not (command.choice.is_complete or self.is_grace_over):
-            awaited = {group.choice.address, *(member.address for member in self.log.members)}
-        return [server for server in self.servers if server.responds or server.address in awaited]
-
-    def require_recovery(self) -> None:
-        """Call this when every fault has ended, and no step is left. Staying down would satisfy the invariants."""
-        complete = {member.run_id for member in self.log.members if member.is_complete}
-        is_recovered = self.accepted_primary(self.log) is not None and len(complete) == len(self.servers) - 1
-        if not (is_recovered or self.may_need_operator):
-            raise Violation("the group has not recovered")
-
-    def require_service(self) -> None:
-        """Call this when no step is left. After the grace period, a stopped server may be waited for only if none of
-        the others is known to have every acknowledged write."""
-        state = self.log.state
-        running = [server for server in self.servers if server.is_up]
-        is_disturbed = self.late is not None or any(server.is_hidden or server.is_cut_off for server in running)
-        if not self.is_grace_over or self.may_need_operator or is_disturbed or len(running) <= self.minimum:
-            return
-        holders = {member.address for member in self.log.members if member.is_complete}
-        if state.group is not None and not state.is_promoting:
-            holders.add(state.group.choice.address)
-        is_holder_back = any(server.address in holders and server.data for server in running)
-        if is_holder_back and self.accepted_primary(self.log) is None:
-            raise Violation("the group waits for a server that it does not need")
 
     def settled(self) -> "World":
         world = self

@@ -7,7 +7,7 @@ import pytest
 from tests.server.decisions.group.broken_rules import BROKEN_RULES
 from tests.server.decisions.group.faults import STARTS, faults
 from tests.server.decisions.group.histories import explore, walk
-from tests.server.decisions.group.model import Violation
+from tests.server.decisions.group.invariants import Violation
 
 
 @pytest.mark.parametrize("start", STARTS)
