@@ -22,7 +22,8 @@ from simpul_server.store.topology.group_connection import CONNECTION_ERRORS, des
 from simpul_server.store.topology.group_view import LINK_ADVICE, START_OPTION, ServerView, is_receiving_copy
 
 _ANNOUNCE = (
-    "After a restart of all servers, the leader then waits for every server, and not only for those that were in sync. "
+    "If the nodes cannot reach that address, the replica cannot join the in-sync set. After a restart of all servers, "
+    "the leader also waits for every server, and not only for those that were in sync. "
     "On each server, set replica-announce-ip and replica-announce-port to its address in REDIS_URL"
 )
 

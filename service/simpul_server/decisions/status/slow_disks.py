@@ -41,6 +41,7 @@ _IN_FLIGHT_MAX = 20
 _CALLS: tuple[tuple[Any, ...], ...] = (("TIME",), ("INFO", "persistence"), ("INFO", "commandstats"))
 _COMMANDS = [hiredis.pack_command(call) for call in _CALLS]
 _COMMAND_US = re.compile(rb",usec=(\d+)")
+"""Their sum counts the commands inside scripts twice. That can hide a pause, but never blames the disk for a script."""
 
 
 class SlowDisks:
