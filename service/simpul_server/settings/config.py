@@ -7,6 +7,7 @@ import os
 import re
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from dataclasses import dataclass
 from ipaddress import ip_address
 from typing import Any, NamedTuple
 from urllib.parse import SplitResult, urlsplit
@@ -19,8 +20,7 @@ from simpul_server.settings.definitions import SETTINGS, Setting, Settings
 
 PEER_PORT_OFFSET = 10_000
 SECRETS_MAX = 2
-_STORE_TIMEOUT = next(setting for setting in SETTINGS if setting.field == "store_timeout_ms")
-_GROUP_STORE_TIMEOUT_MS = 2500
+_DISK_TIMEOUT_MS = 2500
 """Outlasts a stall of 2 s, for which a group keeps its primary. Clients wait 3 s for a node's response."""
 
 
@@ -46,20 +46,16 @@ class Address(NamedTuple):
         return cls(parts.hostname, parts.port)
 
 
+@dataclass(frozen=True, slots=True)
 class Config(Settings):
     """The checked settings of one node, and what follows from them."""
 
-    __slots__ = ()
+    disk_timeout_ms: int
+    """The timeout of a call to a Redis that fsyncs each write: `store_timeout_ms` if the operator has set that."""
 
     @property
     def in_sync_minimum(self) -> int | None:
         return int(self.in_sync_min) if self.in_sync_min else None
-
-    @property
-    def disk_timeout_ms(self) -> int:
-        """The timeout of a call to a Redis that fsyncs each write. By default it outlasts a disk's stall of 2 s."""
-        is_default = str(self.store_timeout_ms) == _STORE_TIMEOUT.default
-        return _GROUP_STORE_TIMEOUT_MS if is_default else self.store_timeout_ms
 
     @property
     def founders(self) -> tuple[str, ...]:
@@ -166,9 +162,10 @@ def load(env: Mapping[str, str] | None = None) -> Config:
             values[setting.field] = _parse(setting, unquoted(text) or setting.default, scheme)
     values["self_url"] = values["self_url"] or f"http://127.0.0.1:{values['http_port']}"
     is_group = redis_url.parse(values["redis_url"]).topology is redis_url.Topology.GROUP
-    if is_group and not trimmed(env.get("SIMPUL_STORE_TIMEOUT_MS", "")):
-        values["store_timeout_ms"] = _GROUP_STORE_TIMEOUT_MS
-    config = Config(**values)
+    is_timeout_set = bool(unquoted(trimmed(env.get("SIMPUL_STORE_TIMEOUT_MS", ""))))
+    if is_group and not is_timeout_set:
+        values["store_timeout_ms"] = _DISK_TIMEOUT_MS
+    config = Config(**values, disk_timeout_ms=values["store_timeout_ms"] if is_timeout_set else _DISK_TIMEOUT_MS)
     if config.join and config.peers:
         raise ConfigError(
             "PEERS is for the founders of a cluster and SIMPUL_JOIN for nodes that come later: leave one of them empty"

@@ -23,6 +23,16 @@ def test_calls_to_a_group_outlast_a_stall_of_2_s_but_not_the_timeout_of_clients(
     assert load({**group, "SIMPUL_STORE_TIMEOUT_MS": "2000"}).store_timeout_ms == 2000
 
 
+@pytest.mark.parametrize("redis_url", ["redis://a", "redis+group://a,b,c"])
+def test_only_the_default_store_timeout_is_longer_on_a_redis_that_fsyncs_each_write(redis_url: str) -> None:
+    def disk_timeout_ms(value: str) -> int:
+        return load({"REDIS_URL": redis_url, "SIMPUL_STORE_TIMEOUT_MS": value}).disk_timeout_ms
+
+    assert 2000 < disk_timeout_ms("") < RESPONSE_TIMEOUT_S * 1000
+    assert [disk_timeout_ms(value) for value in ("1999", "2000", '"2000"', "9000")] == [1999, 2000, 2000, 9000]
+    assert disk_timeout_ms('""') == disk_timeout_ms("")
+
+
 def test_the_names_of_the_original_service_are_honoured() -> None:
     config = load(
         {
