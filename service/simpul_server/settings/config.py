@@ -46,12 +46,14 @@ class Address(NamedTuple):
         return cls(parts.hostname, parts.port)
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Config(Settings):
     """The checked settings of one node, and what follows from them."""
 
     disk_timeout_ms: int
     """The timeout of a call to a Redis that fsyncs each write: `store_timeout_ms` if the operator has set that."""
+    disk_wait_ms: int
+    """How long a call is held back while Redis waits for its disk: `store_wait_ms` if the operator has set that."""
 
     @property
     def in_sync_minimum(self) -> int | None:
@@ -145,6 +147,10 @@ def is_secret(text: str) -> bool:
     return 1 <= len(text.split()) <= SECRETS_MAX and all(map(_SECRET.fullmatch, text.split()))
 
 
+def _is_set(env: Mapping[str, str], name: str) -> bool:
+    return bool(unquoted(trimmed(env.get(name, ""))))
+
+
 def load(env: Mapping[str, str] | None = None) -> Config:
     """Read and check the settings.
 
@@ -162,10 +168,12 @@ def load(env: Mapping[str, str] | None = None) -> Config:
             values[setting.field] = _parse(setting, unquoted(text) or setting.default, scheme)
     values["self_url"] = values["self_url"] or f"http://127.0.0.1:{values['http_port']}"
     is_group = redis_url.parse(values["redis_url"]).topology is redis_url.Topology.GROUP
-    is_timeout_set = bool(unquoted(trimmed(env.get("SIMPUL_STORE_TIMEOUT_MS", ""))))
-    if is_group and not is_timeout_set:
-        values["store_timeout_ms"] = _DISK_TIMEOUT_MS
-    config = Config(**values, disk_timeout_ms=values["store_timeout_ms"] if is_timeout_set else _DISK_TIMEOUT_MS)
+    disk_timeout_ms = values["store_timeout_ms"] if _is_set(env, "SIMPUL_STORE_TIMEOUT_MS") else _DISK_TIMEOUT_MS
+    wait_ms = values["store_wait_ms"]
+    disk_wait_ms = wait_ms if _is_set(env, "SIMPUL_STORE_WAIT_MS") else max(wait_ms, disk_timeout_ms)
+    if is_group:
+        values["store_timeout_ms"] = disk_timeout_ms
+    config = Config(**values, disk_timeout_ms=disk_timeout_ms, disk_wait_ms=disk_wait_ms)
     if config.join and config.peers:
         raise ConfigError(
             "PEERS is for the founders of a cluster and SIMPUL_JOIN for nodes that come later: leave one of them empty"

@@ -23,7 +23,7 @@ async def fsyncs_for_calls_during_a_stall(server: DiskServer, url: str) -> int:
     with closing(await dial(parsed.server(parsed.seeds[0]), client_name="test", timeout_s=DEADLINE_S)) as line:
         multiplexer = Multiplexer(address="redis", in_flight_max=1000, timeout_s=DEADLINE_S, on_lost=lambda _: None)
         multiplexer.attach(line.detach())
-        multiplexer.expect_fsyncs(timeout_s=DEADLINE_S)
+        multiplexer.expect_fsyncs(timeout_s=DEADLINE_S, held_s_max=DEADLINE_S)
         loop = asyncio.get_running_loop()
         sent_at_s = loop.time()
         await multiplexer.send(hiredis.pack_command(("PING",)))

@@ -29,7 +29,7 @@ class FsyncingRedis:
         self.shared = Multiplexer(address="here", in_flight_max=10_000, timeout_s=2.0, on_lost=lambda _: None)
         self.shared._is_readable = lambda: False
         self.shared.attach(self)
-        self.shared.expect_fsyncs(timeout_s=2.5)
+        self.shared.expect_fsyncs(timeout_s=2.5, held_s_max=2.5)
 
     def set_protocol(self, _): ...
     def get_extra_info(self, _): ...
