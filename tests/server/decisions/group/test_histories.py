@@ -56,3 +56,19 @@ def test_volume_that_returns_after_a_choice_with_an_old_log_is_not_overwritten()
     assert world.at("c").is_primary
     world = dict(faults(world))["b restarts at once, disk detached"]().settled()
     assert world.at("b").data == latest
+
+
+def test_chosen_server_that_lost_its_unsaved_copy_does_not_stand_in_for_the_in_sync_servers():
+    """The lagging replica is chosen for a full copy that is only in its memory, and then restarts."""
+    world = dict(faults(STARTS["one replica lags"]()))["c restarts at once, disk current"]()
+    while world.at("c").old_file is None:
+        world = world.step()
+    for fault in ("a restarts at once, disk current", "b restarts at once, disk old"):
+        world = dict(faults(world))[fault]()
+    world = world.with_server(world.at("a")._replace(data=world.at("a").data[:-1]))
+    while not world.log.state.is_promoting:
+        world = world.step()
+    assert world.log.state.group.choice.address == "c"
+    for fault in ("a restarts at once, disk empty", "c restarts at once, disk current"):
+        world = dict(faults(world))[fault]()
+    assert not any(server.is_primary for server in world.settled().servers)

@@ -155,13 +155,13 @@ def _is_holder_back(observed: Observation, state: State) -> bool:
 
 
 def _has_chosen_kept_data(observed: Observation, state: State) -> bool:
-    """Whether the server that was chosen last still has the generation that it had then, or has been given since."""
+    """Whether the server that was chosen last has come back with what it had then. It has not if it crashed before a
+    full copy was on its disk."""
     assert state.group is not None  # noqa: S101 - otherwise it is the first start
-    choice, least_generation = state.group.choice, saved_generation(state)
-    if state.is_promoting:
-        least_generation, _ = choice.progress
+    choice = state.group.choice
+    least = choice.progress if state.is_promoting else (saved_generation(state), 0)
     own = with_own_data(observed.views, state)
-    return any(view.address == choice.address and view.progress.generation >= least_generation for view in own)
+    return any(view.address == choice.address and view.progress >= least for view in own)
 
 
 def _current(observed: Observation, state: State) -> set[str]:
