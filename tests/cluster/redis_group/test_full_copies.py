@@ -17,6 +17,18 @@ def restart_and_intercept_rewrite(server, intercept):
     wait_until(lambda: server.disk.intercepted_rewrites, f"the rewrite of {server.address} to begin")
 
 
+def force_full_copy_and_hold_rewrite(replica, primary):
+    replica.disk.hold_rewrites()
+    client = primary.kept_client()
+    client.config_set("repl-backlog-size", 16384)
+    with client.pipeline(transaction=False) as overflow:  # one write, so that no replica reconnects in between
+        overflow.client_kill_filter(_type="replica")
+        for _ in range(10):
+            overflow.eval("return redis.call('SET', KEYS[1], string.rep('x', 100000))", 1, "filler")
+        overflow.execute()
+    wait_until(lambda: replica.disk.intercepted_rewrites, "the replica's rewrite to begin")
+
+
 def is_published_as_in_sync(server, primary):
     return server.info("server")["run_id"].encode() in primary.kept_client().get("simpul:group-in-sync")
 
@@ -48,19 +60,34 @@ def test_replica_whose_rewrite_fails_is_reported_and_never_promoted(disks, disk_
 
 def test_member_that_gets_a_full_copy_without_a_restart_leaves_the_set(disks, disk_node):
     primary, replica, _ = disks.wait_until_in_sync(disk_node)
-    replica.disk.hold_rewrites()
-    client = primary.kept_client()
-    client.config_set("repl-backlog-size", 16384)
-    with client.pipeline(transaction=False) as overflow:  # one write, so that no replica reconnects in between
-        overflow.client_kill_filter(_type="replica")
-        for _ in range(10):
-            overflow.eval("return redis.call('SET', KEYS[1], string.rep('x', 100000))", 1, "filler")
-        overflow.execute()
-    wait_until(lambda: replica.disk.intercepted_rewrites, "the replica's rewrite to begin")
+    force_full_copy_and_hold_rewrite(replica, primary)
     wait_for_state(disk_node, replica, "syncing")
     publish(disk_node, "first")
     replica.disk.release_rewrites()
     wait_for_state(disk_node, replica, "in_sync")
+
+
+def test_new_leader_notices_a_full_copy_that_a_member_got_before_its_term(disks, disk_node):
+    primary, replica, _ = disks.wait_until_in_sync(disk_node)
+    wait_until(lambda: is_published_as_in_sync(replica, primary), "the replica to be ready")
+    disk_node.stop()
+    force_full_copy_and_hold_rewrite(replica, primary)
+    disk_node.start()
+    wait_for_state(disk_node, replica, "syncing")
+
+
+def test_only_replica_that_reconnects_during_a_routine_rewrite_counts_again_at_once(disks, disk_node):
+    primary, replica, stopped = disks.wait_until_in_sync(disk_node)
+    stopped.kill()
+    publish(disk_node, "first")
+    replica.disk.hold_rewrites()
+    replica.kept_client().bgrewriteaof()
+    wait_until(lambda: replica.disk.intercepted_rewrites, "the routine rewrite to begin")
+    replica.kept_client().config_set("masterauth", "wrong")
+    primary.kept_client().client_kill_filter(_type="replica")
+    wait_until(lambda: not is_published_as_in_sync(replica, primary), "the leader to miss the replica")
+    replica.kept_client().config_set("masterauth", "")
+    publish(disk_node, "second")
 
 
 def test_generation_after_a_power_cut_waits_for_the_disk_of_a_replica(disks, disk_node):

@@ -140,6 +140,8 @@ class InSync(msgspec.Struct, array_like=True, frozen=True):
     The members stay, because they have every write that was acknowledged before."""
     saved_generation: int | None = None
     """In a group, for the first seconds of a generation: the one to which a power cut may set the disks back."""
+    full_copies: int | None = None
+    """In a group: how many the primary had begun when every member had the data on its disk."""
 
     def with_complete(self, caught_up: Collection[Replica]) -> InSync:
         """This set, in which those of `caught_up` that were joining are complete."""

@@ -7,6 +7,7 @@ import msgspec
 from simpul_server.decisions.leader.group.core.disks import counted_members, has_data_on_disk
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.decisions.replicated.commands import InSync
+from simpul_server.decisions.replicated.standing import Standing
 from simpul_server.decisions.replicated.state import State
 from simpul_server.error_registry import StoreDiskFailed, StoreLoading, StoreUnavailable
 from simpul_server.keys import Partition
@@ -29,8 +30,10 @@ class DiskWatch:
         self._link = link
         self._prober = prober
         self._partition = partition
-        self._full_copies: str | None = None
+        self._full_copies: int | None = None
         """How many the primary had begun at the last pass."""
+        self._has_copy_begun = False
+        """Whether that number has changed in this pass."""
         self._copied: dict[str, int] = {}
         """The replicas' offsets at the last pass."""
         self._suspects: dict[str, int] = {}
@@ -50,9 +53,11 @@ class DiskWatch:
 
     async def begin_pass(self, replication: Replication, state: State) -> None:
         """A member can lose its link and get a small full copy between two passes. The primary counts only how many it
-        has begun, so every replica is then probed again."""
-        full_copies = (await self._info("stats")).get("sync_full")
-        if self._full_copies not in (None, full_copies):
+        has begun, so every replica is then probed again. The first pass takes the earlier count from the log."""
+        full_copies = int((await self._info("stats")).get("sync_full", 0))
+        earlier = _logged_full_copies(state) if self._full_copies is None else self._full_copies
+        self._has_copy_begun = earlier not in (None, full_copies)
+        if self._has_copy_begun:
             for member in counted_members(state):
                 self._suspects.setdefault(member.address, self._copied.get(member.address, -1))
             for address in replication.copied:
@@ -76,6 +81,9 @@ class DiskWatch:
             return False
         self._suspects.pop(address, None)
         run_id = probe.run_id or probe.run_id_if_clock_ahead
+        is_member = any(member.run_id == run_id for in_sync in state.in_sync for member in in_sync.replicas)
+        if is_member and self._full_copies == _logged_full_copies(state):
+            return True  # it may have been disconnected, but has continued from its offset
         return has_data_on_disk(run_id, probe.replication_ids, probe.persistence, state)
 
     def with_disk_state(self, in_sync: InSync, replication: Replication, state: State) -> InSync:
@@ -86,10 +94,20 @@ class DiskWatch:
         proven = lagging | {address for address, is_on_disk in self._verdicts.items() if is_on_disk}
         before = state.in_sync_of(in_sync.primary)
         is_fence_saved = self._fenced_generation == state.generation and steady_s() - self._fenced_at_s >= FENCE_SAVED_S
+        is_below_minimum = any(member.address not in proven for member in in_sync.replicas)
+        is_count_due = not is_below_minimum and self._is_settled(in_sync)
         return msgspec.structs.replace(
             in_sync,
-            is_below_minimum=any(member.address not in proven for member in in_sync.replicas),
+            is_below_minimum=is_below_minimum,
+            full_copies=self._full_copies if is_count_due else _logged_full_copies(state),
             saved_generation=None if before is None or is_fence_saved else before.saved_generation,
+        )
+
+    def _is_settled(self, in_sync: InSync) -> bool:
+        """Whether the log may get the count of full copies. Each member must have been online since it was read. And no
+        member may be joining, because each change of the set delays that, and a copy can fail again and again."""
+        return not self._has_copy_begun and not any(
+            member.address in self._suspects or member.standing is Standing.JOINING for member in in_sync.replicas
         )
 
     async def _info(self, section: str) -> dict[str, str]:
@@ -103,3 +121,8 @@ class DiskWatch:
             fence = await self._link.execute("GET", self._partition.fence)
             if isinstance(fence, bytes) and generation_of(fence.decode(errors="replace")) == state.generation:
                 self._fenced_generation, self._fenced_at_s = state.generation, steady_s()
+
+
+def _logged_full_copies(state: State) -> int | None:
+    """None during a promotion, because the set in the log is then that of another primary."""
+    return None if state.is_promoting else next((in_sync.full_copies for in_sync in state.in_sync), None)
