@@ -76,6 +76,8 @@ def exclusion_of(authority: Authority) -> SimpulError | None:
 
 def _blocked_writes(primaries: Primaries, authority: Authority) -> list[ClusterFault]:
     """A fault for each primary whose writes wait for a replica that may be taking over."""
+    if primaries.group:
+        return []  # no replica takes over by itself, and the nodes report that too few are left
     action = _AWAIT_ADDRESS if primaries.has_one_address else _AWAIT_ELECTORS
     reasons = (in_sync.blocked_reason for in_sync in authority.member.machine.state.in_sync)
     return [ClusterFault(_ALL, reason, action, page_about(StoreTooFewReplicas.code)) for reason in reasons if reason]

@@ -21,6 +21,8 @@ from simpul_server.store.fence_format import generation_of
 
 FENCE_SAVED_S = 5.0
 """How long a fence may take to reach the disks. With `appendfsync everysec`, that is up to two seconds."""
+_BELOW_MINIMUM = "Writes are refused, because too few replicas are connected and have the data on their disks."
+"""A leader of 0.18.0 cannot read `is_below_minimum`. It clears this text, and so replaces the set that has the flag."""
 
 
 class DiskWatch:
@@ -98,6 +100,7 @@ class DiskWatch:
         is_count_due = not is_below_minimum and self._is_settled(in_sync)
         return msgspec.structs.replace(
             in_sync,
+            blocked_reason=_BELOW_MINIMUM if is_below_minimum else in_sync.blocked_reason,
             is_below_minimum=is_below_minimum,
             full_copies=self._full_copies if is_count_due else _logged_full_copies(state),
             saved_generation=None if before is None or is_fence_saved else before.saved_generation,
