@@ -100,6 +100,12 @@ def _best_of_all(observed, state):
     return _best_that_responds(observed, state)
 
 
+def _choosing_any_first_primary(patch: pytest.MonkeyPatch) -> None:
+    """The check for a better eligible server is left out too, because it would correct that choice."""
+    patch.setattr(choice, "first_primary", lambda observed, _, **__: observed.views[0])
+    patch.setattr(roles, "_may_be_overtaken", lambda *_: False)
+
+
 BROKEN_RULES = {
     "a server restarts as a primary": BrokenRule(
         _starting_as_primary, "in sync", 1, "b restarts at once, disk snapshot"
@@ -160,7 +166,7 @@ BROKEN_RULES = {
         "a crashes|b restarts at once, disk snapshot",
     ),
     "the first start ignores the data": BrokenRule(
-        _replacing("first_primary", lambda observed, _, **__: observed.views[0], choice),
+        _choosing_any_first_primary,
         "entering a group of two",
         1,
         "a restarts at once, disk old",

@@ -64,8 +64,9 @@ def within_stated_limits(world: "World", command: ChoosePrimary) -> "World":
     following = (s for s in world.servers if s.is_up and s.is_hidden and s.follows not in ("", UNASSIGNED))
     given_up = given_up.difference(*(writes_in(server.data) for server in following))
 
-    # 3. The grace period is over, and the others fsync always. The write is taken for an unacknowledged one.
-    if world.is_grace_over and chosen.fsyncs_always:
+    # 3. The leader goes on without it, and the others fsync always. The write is taken for an unacknowledged one.
+    is_log_in_doubt = command.choice.is_complete and not world.has_used_primary
+    if (world.is_grace_over or is_log_in_doubt) and chosen.fsyncs_always:
         given_up -= hidden
 
     # 4. The log is from a backup, and names a replica as complete that is not.

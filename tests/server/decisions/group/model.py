@@ -192,9 +192,9 @@ class World(NamedTuple):
 
     def proposing(self, command: ChoosePrimary) -> "World":
         world = invariants.within_stated_limits(self, command)._replace(in_flight=command)
-        # The last, unacknowledged writes of an absent primary look like missed ones, if the log may be outdated or the
-        # other disks may have lost some.
-        is_in_doubt = command.choice.is_complete or (self.is_grace_over and not self.servers[0].fsyncs_always)
+        # The last, unacknowledged writes of an absent primary look like missed ones, if the other disks may have lost
+        # some.
+        is_in_doubt = (command.choice.is_complete or self.is_grace_over) and not self.servers[0].fsyncs_always
         return world._replace(may_need_operator=self.may_need_operator or (command.may_miss_writes and is_in_doubt))
 
     def _change_role(self) -> "World | None":

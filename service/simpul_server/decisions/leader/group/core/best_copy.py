@@ -106,7 +106,9 @@ def awaited_servers(observed: Observation, state: State) -> set[str]:
 def _require_that_none_is_needed(awaited: set[str], observed: Observation, state: State) -> None:
     """Raises NoChoice unless the others have every acknowledged write, and the grace period is over."""
     have_files = all(view.persistence.has_file for view in with_own_data(observed.views, state))
-    if not (have_files and _is_holder_back(observed, state)) or is_log_outdated(observed.views, state):
+    is_earlier_best_copy_back = state.is_promoting and _has_chosen_kept_data(observed, state)
+    has_all_writes = _is_holder_back(observed, state) or is_earlier_best_copy_back
+    if not (have_files and has_all_writes) or is_log_outdated(observed.views, state):
         raise NoChoice(
             "no server that responds is known to have all acknowledged writes. "
             f"Bring back {listed(awaited)}. {OVERRIDE}"
@@ -119,16 +121,25 @@ def _require_that_none_is_needed(awaited: set[str], observed: Observation, state
         )
 
 
-def with_unconfirmed_writes(observed: Observation, state: State) -> set[str]:
-    """The awaited servers that may be ahead of the best copy without having an acknowledged write that it lacks.
+def with_unconfirmed_writes(absent: set[str], observed: Observation, state: State) -> set[str]:
+    """Those of `absent` that may be ahead of the new primary without having an acknowledged write that it lacks.
 
     The old primary usually is, by writes that it could no longer replicate. But if the others confirm before they
     fsync, those writes look like ones that they have lost.
     """
     if state.group is None or not all(view.fsyncs_always for view in with_own_data(observed.views, state)):
         return set()
-    awaited = awaited_servers(observed, state)
-    return awaited & {state.group.choice.address} if _is_last_primary_known(state) else awaited
+    return absent & {state.group.choice.address} if _is_last_primary_known(state) else absent
+
+
+def with_earlier_unconfirmed_writes(state: State) -> set[str]:
+    """The same servers of earlier choices. Their disks may have those writes until they have joined the in-sync set."""
+    if state.group is None:
+        return set()
+    choice = state.group.choice
+    members = (replica.address for in_sync in state.in_sync for replica in in_sync.replicas)
+    rejoined = set() if state.is_promoting else {choice.address, *members}
+    return set(choice.unconfirmed_at) - rejoined
 
 
 def _is_last_primary_known(state: State) -> bool:

@@ -2,7 +2,12 @@
 
 from collections.abc import Iterable
 
-from simpul_server.decisions.leader.group.core.best_copy import awaited_servers, best_copy, with_unconfirmed_writes
+from simpul_server.decisions.leader.group.core.best_copy import (
+    awaited_servers,
+    best_copy,
+    with_earlier_unconfirmed_writes,
+    with_unconfirmed_writes,
+)
 from simpul_server.decisions.leader.group.core.disks import saved_generation
 from simpul_server.decisions.leader.group.core.eligibility import (
     is_eligible,
@@ -61,12 +66,14 @@ def command_for(view: ServerView, observed: Observation, state: State, *, accept
     # The next generation must be above that of the data which is kept, and of all data that an operator gives up.
     kept_or_given_up = with_own_data(observed.views if accepts_loss else [view], state)
     highest_generation = max((other.progress.generation for other in kept_or_given_up), default=0)
-    unconfirmed_at = absent_of(observed, state.group.choice.unconfirmed_at if state.group else ())
-    if not (is_complete or accepts_loss) and awaited_servers(observed, state):  # the grace period is over
+    unconfirmed_at = with_earlier_unconfirmed_writes(state)
+    if not (is_complete or accepts_loss) and (awaited := awaited_servers(observed, state)):  # the grace period is over
         highest_generation = min(highest_generation + _SKIPPED_GENERATIONS, SKIPPED_TO_MAX - 1)
-        unconfirmed_at |= with_unconfirmed_writes(observed, state)
+        unconfirmed_at |= with_unconfirmed_writes(awaited, observed, state)
     # A log from a backup may call a server complete, although a copy that is missing now has later writes.
     may_miss_writes = not is_complete or (not observed.has_used_primary and _count_missing_copies(observed, state) > 0)
+    if is_complete and may_miss_writes:
+        unconfirmed_at |= with_unconfirmed_writes(absent_of(observed, observed.addresses), observed, state)
     choice = Choice(
         view.address,
         view.run_id,

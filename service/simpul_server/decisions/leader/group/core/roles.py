@@ -39,24 +39,26 @@ class RoleChange(NamedTuple):
 def next_changes(views: Collection[ServerView], state: State) -> list[RoleChange]:
     """The changes of the first unfinished step. `views` are of the servers that respond, and are not loading.
 
-    The role of the chosen server shows how far the work has come, so the steps are tested from the last to the first.
+    The role of the chosen server shows how far the work has come, so steps 2 to 4 are tested in reverse.
     """
     chosen = chosen_view(views, state)
     if chosen is None or has_changed_since_choice(chosen, state):
         return []
-    if is_owned_by_another(chosen, state) or is_log_outdated(views, state):
+    if is_owned_by_another(chosen, state) or is_log_outdated(views, state) or is_overtaken(chosen, views, state):
         return []
     others = [view for view in views if view.run_id != chosen.run_id]
+    eligible = (view for view in others if is_eligible(view, state))
+    still_assigned = [view for view in eligible if view.follows not in (UNASSIGNED, chosen.address)]
+    is_detached = chosen.is_primary or chosen.is_unassigned
+    if still_assigned and (not is_detached or _may_be_overtaken(chosen, state)):  # step 1
+        return [RoleChange(view, UNASSIGNED) for view in still_assigned]
     if chosen.is_primary:  # step 4
         not_following = (view for view in others if view.follows != chosen.address)
         usable = (view for view in not_following if not why_unused(view, chosen, state))
         return [RoleChange(view, chosen.address) for view in usable if not _is_still_counted(view, chosen, state)]
     if chosen.is_unassigned:  # step 3
         return [RoleChange(chosen, "")]
-    still_assigned = [view for view in others if is_eligible(view, state) and not view.is_unassigned]
-    if not still_assigned:  # step 2
-        return [RoleChange(chosen, UNASSIGNED)]
-    return [RoleChange(view, UNASSIGNED) for view in still_assigned]  # step 1
+    return [RoleChange(chosen, UNASSIGNED)]  # step 2
 
 
 def _is_still_counted(view: ServerView, primary: ServerView, state: State) -> bool:
@@ -95,6 +97,20 @@ def has_changed_since_choice(chosen: ServerView, state: State) -> bool:
     return chosen.is_loading or choice.replication_id not in chosen.replication_ids or chosen.progress < choice.progress
 
 
+def is_overtaken(chosen: ServerView, views: Collection[ServerView], state: State) -> bool:
+    """Whether an eligible server has got later writes than the best copy, since that was chosen."""
+    eligible = (view for view in views if is_eligible(view, state))
+    return _may_be_overtaken(chosen, state) and any(view.progress > chosen.progress for view in eligible)
+
+
+def _may_be_overtaken(chosen: ServerView, state: State) -> bool:
+    """Writes do not wait for a best copy that is outside the in-sync set. So an old primary that the leader does not
+    reach can acknowledge further ones, until a member is unassigned."""
+    assert state.group is not None  # noqa: S101 - a server was chosen
+    choice = state.group.choice
+    return state.is_promoting and not (choice.is_complete or choice.accepts_loss or is_eligible(chosen, state))
+
+
 def why_unused(view: ServerView, primary: ServerView, state: State) -> str:
     """Why a server must not be pointed at the primary, and what to do; empty if it may.
 
@@ -118,7 +134,7 @@ def why_kept(view: ServerView, primary: ServerView, state: State) -> str:
             f"its data ({view.progress}) is newer than the Raft log, so no role is changed. To keep that data, run "
             f"`simpul redis failover {view.address} --accept-loss`. To give it up: {_KEEP_OR_EMPTY}"
         )
-    if view.cluster_id == state.cluster_id and _has_missed_writes(view, state):
+    if view.cluster_id == state.cluster_id and _has_missed_writes(view, primary, state):
         return (
             f"it has writes ({view.progress}) that the primary lacks, and that may have been acknowledged. "
             f"To use it: {_KEEP_OR_EMPTY}"
@@ -128,12 +144,14 @@ def why_kept(view: ServerView, primary: ServerView, state: State) -> str:
     return "it has data that is not this cluster's. Correct REDIS_URL, or restart it with an empty folder"
 
 
-def _has_missed_writes(view: ServerView, state: State) -> bool:
+def _has_missed_writes(view: ServerView, primary: ServerView, state: State) -> bool:
     """Whether it was away when the best copy was chosen, and has turned out to be better.
 
     `recoveries` are the choices that may have missed writes, each with the progress of the chosen server.
     """
-    if state.group is None:
+    # The old primary may have gone on writing to both between the choice and the promotion.
+    is_on_primary = view.progress.generation == primary.progress.generation and view.progress <= primary.progress
+    if state.group is None or is_on_primary:
         return False
     harmless_rounds = UNCONFIRMED_ROUNDS_MAX if view.address in state.group.choice.unconfirmed_at else 0
     for recovery in state.group.recoveries:

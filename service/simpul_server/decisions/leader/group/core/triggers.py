@@ -11,7 +11,12 @@ from typing import NamedTuple
 from simpul_server.decisions.leader.group.core.choice import best_eligible, best_of, eligible_servers
 from simpul_server.decisions.leader.group.core.eligibility import is_log_outdated, minimum_of
 from simpul_server.decisions.leader.group.core.observation import Observation
-from simpul_server.decisions.leader.group.core.roles import chosen_view, has_changed_since_choice
+from simpul_server.decisions.leader.group.core.roles import (
+    chosen_run_id,
+    chosen_view,
+    has_changed_since_choice,
+    is_overtaken,
+)
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import ServerView
 
@@ -32,6 +37,7 @@ class Trigger(Enum):
     RESTARTED = "has restarted"
     REFUSES = "refuses connections"
     CHANGED = "no longer has the data for which it was chosen"
+    OVERTAKEN = "no longer has the best copy"
     REPLACED = "was replaced after the last decision in the Raft log"
     UNMANAGEABLE = "refuses a command of its promotion"
     SILENT = "does not respond"
@@ -50,18 +56,23 @@ class Contact(NamedTuple):
 
 
 def why_lost(contact: Contact, views: Collection[ServerView], state: State, patience_s: float) -> Trigger | None:
-    assert state.group is not None  # noqa: S101 - a server was chosen
     if contact.view is not None:
-        if contact.view.run_id != state.group.choice.run_id:
-            return Trigger.RESTARTED
-        if not contact.view.is_primary and is_log_outdated(views, state):
-            return Trigger.REPLACED
-        return Trigger.CHANGED if has_changed_since_choice(contact.view, state) else None
+        return _why_lost_although_it_responds(contact.view, views, state)
     if contact.refuses_commands:
         return Trigger.UNMANAGEABLE if state.is_promoting else None  # one that serves needs no command
     if contact.refuses_connections:
         return Trigger.REFUSES
     return Trigger.SILENT if contact.silent_s >= patience_s else None
+
+
+def _why_lost_although_it_responds(chosen: ServerView, views: Collection[ServerView], state: State) -> Trigger | None:
+    if chosen.run_id != chosen_run_id(state):
+        return Trigger.RESTARTED
+    if not chosen.is_primary and is_log_outdated(views, state):
+        return Trigger.REPLACED
+    if has_changed_since_choice(chosen, state):
+        return Trigger.CHANGED
+    return Trigger.OVERTAKEN if is_overtaken(chosen, views, state) else None
 
 
 def patience_factor(observed: Observation, state: State, *, false_alarm_age_s: float) -> int:
