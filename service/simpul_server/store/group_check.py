@@ -33,7 +33,7 @@ class Announcement(NamedTuple):
     port: int
 
 
-class LinkSettings(NamedTuple):
+class ReplicationSettings(NamedTuple):
     """How a server connects to its primary."""
 
     login: Credentials
@@ -49,7 +49,7 @@ class CheckedServer(NamedTuple):
     """The addresses that its connected replicas announce."""
     announcement: Announcement | None = None
     """None if it refuses CONFIG GET."""
-    link: LinkSettings | None = None
+    link: ReplicationSettings | None = None
     """None if it refuses CONFIG GET."""
     maxmemory: int = 0
     backlog_size: int | None = None
@@ -122,7 +122,7 @@ class _CheckConnection(ServerConnection):
         host, announced_port, own_port = ((value or b"").decode(errors="replace") for _, value in replies)
         return Announcement(host, int(announced_port) or int(own_port))
 
-    async def _link_settings(self) -> LinkSettings | None:
+    async def _link_settings(self) -> ReplicationSettings | None:
         """A server that was built without TLS has no setting for it."""
         names = ("masteruser", "masterauth", "tls-replication")
         replies = await self._send(*(("CONFIG", "GET", name) for name in names))
@@ -130,4 +130,4 @@ class _CheckConnection(ServerConnection):
             return None
         user, password, tls = (b"".join(filter(None, reply[1:])).decode(errors="replace") for reply in replies)
         # Redis does not log in without a password.
-        return LinkSettings(Credentials(user if password else "", password), is_tls=tls == "yes")
+        return ReplicationSettings(Credentials(user if password else "", password), is_tls=tls == "yes")

@@ -87,7 +87,7 @@ class ExternalPolicy:
         await self._misplaced.step_down_without_redis(has_redis=has_redis, is_outvoted=is_outvoted)
 
 
-class MemoryIsEnough:
+class NoDiskRule:
     """The `DiskRule` if a replica can be promoted whatever its disk has. Writes must then wait for it all the same."""
 
     async def require_primary_on_disk(self, state: State) -> None:
@@ -112,8 +112,8 @@ class ExternalInSyncRules:
         """`has_one_address`: whether REDIS_URL is one address that moves between servers."""
         self._has_one_address = has_one_address
 
-    def disk_rule(self, link: Link, prober: ReplicaProber) -> MemoryIsEnough:
-        return MemoryIsEnough()
+    def disk_rule(self, link: Link, prober: ReplicaProber) -> NoDiskRule:
+        return NoDiskRule()
 
     def possible_successors(
         self, watched: ReplicaWatch, now: float, replication: Replication, members: Iterable[Replica]

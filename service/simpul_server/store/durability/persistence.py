@@ -17,7 +17,7 @@ class Persistence(NamedTuple):
     has_rewrite_failed: bool = False
 
     @property
-    def is_complete(self) -> bool:
+    def is_current(self) -> bool:
         """Whether the file is certainly as recent as `appendfsync` allows. A server without one promises nothing."""
         return not (self.is_rewriting or self.has_rewrite_failed)
 

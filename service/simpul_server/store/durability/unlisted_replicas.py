@@ -16,7 +16,7 @@ from simpul_server.store.durability.replication import Replication
 class UnlistedReplicas:
     """Those of one primary. They outlast a connection to it."""
 
-    def __init__(self, may_miss_members: Callable[[], bool] = bool) -> None:
+    def __init__(self, may_miss_members: Callable[[], bool] = lambda: False) -> None:
         """`may_miss_members` returns whether the leader can now rely on a member that this node does not know."""
         self.may_miss_members = may_miss_members
         self._seen: set[str] = set()

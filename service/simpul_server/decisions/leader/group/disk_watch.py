@@ -79,7 +79,7 @@ class DiskWatch:
 
     def _is_proven(self, address: str, probe: Probe, state: State) -> bool:
         has_new_backlog = probe.backlog_start > self._suspects.get(address, inf) + 1
-        if has_new_backlog and not probe.persistence.is_complete:
+        if has_new_backlog and not probe.persistence.is_current:
             return False
         self._suspects.pop(address, None)
         run_id = probe.run_id or probe.run_id_if_clock_ahead

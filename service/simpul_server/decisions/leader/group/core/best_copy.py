@@ -18,10 +18,10 @@ from simpul_server.decisions.leader.group.core.eligibility import (
     minimum_of,
 )
 from simpul_server.decisions.leader.group.core.no_choice import (
-    OVERRIDE,
+    ACCEPT_LOSS_ADVICE,
     NoChoice,
+    comma_separated,
     describe_progress,
-    listed,
     require_distinct_servers,
     require_no_other_owner,
 )
@@ -29,7 +29,7 @@ from simpul_server.decisions.leader.group.core.observation import (
     GRACE_S,
     Observation,
     absent_of,
-    loading_rank,
+    compatibility_rank,
     with_own_data,
     without_former_names,
 )
@@ -48,16 +48,17 @@ def best_copy(observed: Observation, state: State) -> ServerView:
     require_distinct_servers(observed)
     if not (_is_holder_back(observed, state) or _has_chosen_kept_data(observed, state)):
         # If the holders have empty volumes by mistake, promoting an outdated replica would overwrite the right ones.
-        outdated = (_all_holders(observed, state) or set(observed.addresses)) - _current(observed, state)
+        outdated = (_all_holders(observed, state) or set(observed.addresses)) - _with_saved_generation(observed, state)
         raise NoChoice(
-            f"{listed(outdated)} came back without the latest generation, {state.generation}, so acknowledged writes "
-            f"may be missing: {describe_progress(observed.views)}. If a volume is empty or old, restore it. {OVERRIDE}"
+            f"{comma_separated(outdated)} came back without the latest generation, {state.generation}, "
+            f"so acknowledged writes may be missing: {describe_progress(observed.views)}. "
+            f"If a volume is empty or old, restore it. {ACCEPT_LOSS_ADVICE}"
         )
     # If a server is still at the log's generation and another is beyond it, each may have writes that the other lacks.
     if is_log_outdated(own, state) and any(view.progress.generation == state.generation for view in own):
         raise NoChoice(
             f"the Raft log is older than some data, so the copies may have diverged: {describe_progress(own)}. "
-            f"Restore the latest folders of the nodes. {OVERRIDE}"
+            f"Restore the latest folders of the nodes. {ACCEPT_LOSS_ADVICE}"
         )
     best = min(_with_most_progress(own), key=lambda view: _rank(view, observed, state))
     if is_self_appointed(best, state) and not is_newer_than_log(best, state):
@@ -71,16 +72,19 @@ def _with_most_progress(views: list[ServerView]) -> list[ServerView]:
 
 
 def _rank(view: ServerView, observed: Observation, state: State) -> tuple[object, ...]:
-    """The order among copies with equal progress, lowest first. No rounds are counted outside a group, so the copies of
-    a cluster that is entering one can differ all the same."""
+    """The order among copies with equal progress, lowest first.
+
+    No rounds are counted outside a group, so the copies of a cluster that is entering one can differ all the same. A
+    copy that is not on its disk yet would delay the first write.
+    """
     is_no_holder = view.address not in _known_holders(observed, state)
     may_lack_writes = is_no_holder and not view.progress.rounds
-    is_unsaved = not view.persistence.is_complete
+    is_unsaved = not view.persistence.is_current
     return (
         is_self_appointed(view, state),
         view.is_backup,
         may_lack_writes,
-        loading_rank(view, observed),
+        compatibility_rank(view, observed),
         is_unsaved,
         is_no_holder,
     )
@@ -97,7 +101,7 @@ def awaited_servers(observed: Observation, state: State) -> set[str]:
     """
     observed = without_former_names(observed)
     holders = _all_holders(observed, state)
-    if not holders & _current(observed, state):
+    if not holders & _with_saved_generation(observed, state):
         return absent_of(observed, observed.addresses)
     members = {replica.address for in_sync in state.in_sync for replica in in_sync.replicas}
     return absent_of(observed, holders | members.intersection(observed.addresses))
@@ -111,13 +115,14 @@ def _require_that_none_is_needed(awaited: set[str], observed: Observation, state
     if not (have_files and has_all_writes) or is_log_outdated(observed.views, state):
         raise NoChoice(
             "no server that responds is known to have all acknowledged writes. "
-            f"Bring back {listed(awaited)}. {OVERRIDE}"
+            f"Bring back {comma_separated(awaited)}. {ACCEPT_LOSS_ADVICE}"
         )
     if len(observed.views) <= minimum_of(state):
-        raise NoChoice(f"too few servers respond to accept writes. Bring back {listed(awaited)}")
+        raise NoChoice(f"too few servers respond to accept writes. Bring back {comma_separated(awaited)}")
     if not observed.is_grace_over:
         raise NoChoice(
-            f"{listed(awaited)} may have a better copy. The leader waits for {GRACE_S:g} s, and then goes on without it"
+            f"{comma_separated(awaited)} may have a better copy. "
+            f"The leader waits for {GRACE_S:g} s, and then goes on without it"
         )
 
 
@@ -157,12 +162,11 @@ def _is_holder_back(observed: Observation, state: State) -> bool:
     The log has no address of the old primary during a promotion. Counting then helps: if there are more holders than
     servers without current data, a holder has it.
     """
-    current = _current(observed, state)
-    holder_count = 1 + len(_complete_addresses(observed, state))
+    current = _with_saved_generation(observed, state)
+    is_known_holder_back = bool(_known_holders(observed, state) & current)
+    holder_count = min(1 + len(_complete_addresses(observed, state)), len(observed.addresses))
     count_without_data = len(observed.addresses) - len(current)
-    return bool(_known_holders(observed, state) & current) or count_without_data < min(
-        holder_count, len(observed.addresses)
-    )
+    return is_known_holder_back or count_without_data < holder_count
 
 
 def _has_chosen_kept_data(observed: Observation, state: State) -> bool:
@@ -175,7 +179,7 @@ def _has_chosen_kept_data(observed: Observation, state: State) -> bool:
     return any(view.address == choice.address and view.progress >= least for view in own)
 
 
-def _current(observed: Observation, state: State) -> set[str]:
+def _with_saved_generation(observed: Observation, state: State) -> set[str]:
     """The addresses of the servers whose volumes are neither empty nor from an earlier generation."""
     own = with_own_data(observed.views, state)
     return {view.address for view in own if view.progress.generation >= saved_generation(state)}
@@ -190,7 +194,7 @@ def _known_holders(observed: Observation, state: State) -> set[str]:
 
 
 def _all_holders(observed: Observation, state: State) -> set[str]:
-    """The same, but empty if there may be further ones.
+    """The addresses of all holders; empty if the log may not name them all.
 
     A replica may announce another address than REDIS_URL has. An eligible server that was passed over shows that the
     log may be outdated.

@@ -15,12 +15,17 @@ from simpul_server.decisions.leader.group.core.eligibility import (
     minimum_of,
 )
 from simpul_server.decisions.leader.group.core.first_primary import first_primary
-from simpul_server.decisions.leader.group.core.no_choice import OVERRIDE, NoChoice, listed, require_no_other_owner
+from simpul_server.decisions.leader.group.core.no_choice import (
+    ACCEPT_LOSS_ADVICE,
+    NoChoice,
+    comma_separated,
+    require_no_other_owner,
+)
 from simpul_server.decisions.leader.group.core.observation import (
     Observation,
     absent_of,
+    compatibility_rank,
     duplicates_in,
-    loading_rank,
     with_current_data,
     with_own_data,
 )
@@ -47,7 +52,9 @@ def best_server(observed: Observation, state: State) -> ServerView:
     if state.group is None or not state.generation:
         return first_primary(observed, state, least_generation=state.highest_generation)
     if state.is_promoting and state.group.choice.accepts_loss:
-        raise NoChoice(f"the server that an operator chose was lost before it could serve. Bring it back. {OVERRIDE}")
+        raise NoChoice(
+            f"the server that an operator chose was lost before it could serve. Bring it back. {ACCEPT_LOSS_ADVICE}"
+        )
     are_all_empty = not (absent_of(observed, observed.addresses) or with_own_data(observed.views, state))
     if are_all_empty and not saved_generation(state):
         return first_primary(observed, state, least_generation=0)  # no disk has got the very first fence
@@ -55,7 +62,7 @@ def best_server(observed: Observation, state: State) -> ServerView:
     require_no_other_owner([view], state)
     if len({other.run_id for other in observed.views}) <= minimum_of(state):
         # A failover would restore no writes, and the next server that responds may have a better copy.
-        absent = listed(absent_of(observed, observed.addresses))
+        absent = comma_separated(absent_of(observed, observed.addresses))
         raise NoChoice(f"{view.address} would have too few replicas to accept writes. Bring back one of {absent}")
     return view
 
@@ -136,7 +143,7 @@ def best_of(eligible: Iterable[ServerView], observed: Observation) -> ServerView
         key=lambda view: (
             view.is_backup,
             view.has_disk_failed,
-            loading_rank(view, observed),
+            compatibility_rank(view, observed),
             -view.offset,
             view.address,
         ),

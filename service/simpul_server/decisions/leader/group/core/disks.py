@@ -14,7 +14,7 @@ from simpul_server.store.durability.persistence import Persistence
 def has_data_on_disk(run_id: str, replication_ids: Collection[str], persistence: Persistence, state: State) -> bool:
     """A full copy from another primary replaces both replication ids. One from the same primary does not show here, so
     the caller must rule that out."""
-    if persistence.is_complete:
+    if persistence.is_current:
         return True
     proven = {primary.run_id for primary in state.primaries} | {member.run_id for member in counted_members(state)}
     if state.group is not None and state.is_promoting and not state.group.choice.is_complete:

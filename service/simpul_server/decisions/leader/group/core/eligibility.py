@@ -19,7 +19,7 @@ def is_eligible(view: ServerView, state: State) -> bool:
 
 def eligible_run_ids(state: State) -> set[str]:
     """The processes that were given every acknowledged write: the accepted primary, and its complete replicas."""
-    replicas = (replica for in_sync in state.in_sync for replica in in_sync.replicas if replica.is_complete)
+    replicas = (replica for in_sync in state.in_sync for replica in in_sync.replicas if replica.standing.is_complete)
     return {primary.run_id for primary in state.primaries} | {replica.run_id for replica in replicas}
 
 

@@ -6,14 +6,14 @@ from simpul_server.decisions.leader.group.core.eligibility import (
     is_newer_than_log,
 )
 from simpul_server.decisions.leader.group.core.no_choice import (
-    OVERRIDE,
+    ACCEPT_LOSS_ADVICE,
     NoChoice,
+    comma_separated,
     describe_progress,
-    listed,
     require_distinct_servers,
     require_no_other_owner,
 )
-from simpul_server.decisions.leader.group.core.observation import Observation, absent_of, loading_rank
+from simpul_server.decisions.leader.group.core.observation import Observation, absent_of, compatibility_rank
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import START_OPTION, UNASSIGNED, ServerView
 
@@ -23,7 +23,10 @@ def first_primary(observed: Observation, state: State, *, least_generation: int)
     one that the data must have, if the cluster has had data. Raises NoChoice."""
     require_no_other_owner(observed.views, state)
     if absent := absent_of(observed, observed.addresses):
-        raise NoChoice(f"the first primary is chosen when all servers respond. Start {listed(absent)}. {OVERRIDE}")
+        raise NoChoice(
+            "the first primary is chosen when all servers respond. "
+            f"Start {comma_separated(absent)}. {ACCEPT_LOSS_ADVICE}"
+        )
     require_distinct_servers(observed)
     filled = [view for view in observed.views if view.has_keys]
     candidates = sorted(filled or observed.views, key=lambda view: _rank(view, observed))
@@ -32,7 +35,8 @@ def first_primary(observed: Observation, state: State, *, least_generation: int)
     view = next((view for view in candidates if all(_is_copy_of(other, view, state) for other in filled)), None)
     if view is None:
         raise NoChoice(
-            f"several servers have data of their own: {describe_progress(filled)}. Empty all but one. {OVERRIDE}"
+            f"several servers have data of their own: {describe_progress(filled)}. "
+            f"Empty all but one. {ACCEPT_LOSS_ADVICE}"
         )
     if view.follows not in ("", UNASSIGNED):
         raise NoChoice(
@@ -42,7 +46,7 @@ def first_primary(observed: Observation, state: State, *, least_generation: int)
     if least_generation and not (has_own_data(view, state) and view.progress.generation >= least_generation):
         raise NoChoice(
             f"no server has the data of generation {least_generation}: {describe_progress(observed.views)}. Correct "
-            f"REDIS_URL, or restore the volume. {OVERRIDE}"
+            f"REDIS_URL, or restore the volume. {ACCEPT_LOSS_ADVICE}"
         )
     return view
 
@@ -57,7 +61,7 @@ def _best_copy_of_adopted_group(candidates: list[ServerView], state: State) -> S
 
 
 def _rank(view: ServerView, observed: Observation) -> tuple[object, ...]:
-    return view.is_backup, _rank_of_role(view), loading_rank(view, observed), view.address
+    return view.is_backup, _rank_of_role(view), compatibility_rank(view, observed), view.address
 
 
 def _rank_of_role(view: ServerView) -> int:

@@ -2,14 +2,14 @@
 
 from collections.abc import Iterable
 
-from simpul_server.decisions.leader.group.core.eligibility import (
-    is_owned_by_another,
-)
+from simpul_server.decisions.leader.group.core.eligibility import is_owned_by_another
 from simpul_server.decisions.leader.group.core.observation import Observation, duplicates_in
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import ServerView
 
-OVERRIDE = "Or choose a server, and lose what only the others have: `simpul redis failover ADDRESS --accept-loss`"
+ACCEPT_LOSS_ADVICE = (
+    "Or choose a server, and lose what only the others have: `simpul redis failover ADDRESS --accept-loss`"
+)
 
 
 class NoChoice(Exception):
@@ -34,10 +34,10 @@ def require_no_other_owner(views: Iterable[ServerView], state: State) -> None:
 def require_distinct_servers(observed: Observation) -> None:
     """A name can lead to a sibling that has got the IP address of a dead server, which then seems to be back."""
     if duplicates := duplicates_in(observed):
-        addresses = listed(view.address for view in observed.views if view.run_id == duplicates[0].run_id)
+        addresses = comma_separated(view.address for view in observed.views if view.run_id == duplicates[0].run_id)
         raise NoChoice(
             f"{addresses} lead to the same server, so another one may be missing. Start it, or correct its name in "
-            f"DNS or in REDIS_URL. {OVERRIDE}"
+            f"DNS or in REDIS_URL. {ACCEPT_LOSS_ADVICE}"
         )
 
 
@@ -51,5 +51,5 @@ def _describe_data(view: ServerView) -> str:
     return "other keys" if view.has_keys else "no data"
 
 
-def listed(addresses: Iterable[str]) -> str:
+def comma_separated(addresses: Iterable[str]) -> str:
     return ", ".join(sorted(addresses))

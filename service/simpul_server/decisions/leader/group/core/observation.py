@@ -3,9 +3,7 @@
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 
-from simpul_server.decisions.leader.group.core.eligibility import (
-    has_own_data,
-)
+from simpul_server.decisions.leader.group.core.eligibility import has_own_data
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group_view import ServerView
 
@@ -40,7 +38,7 @@ def with_own_data(views: Iterable[ServerView], state: State) -> list[ServerView]
     return [view for view in views if has_own_data(view, state)]
 
 
-def loading_rank(view: ServerView, observed: Observation) -> tuple[int, tuple[int, ...]]:
+def compatibility_rank(view: ServerView, observed: Observation) -> tuple[int, tuple[int, ...]]:
     """Lowest for the server whose full copy the most others can load. The oldest format breaks a tie, for the sake of
     the absent ones."""
     return sum(not other.can_load_copy_of(view) for other in observed.views), view.copy_format
