@@ -49,12 +49,12 @@ test("concurrent puts ask for combining, and are combined only while the node of
   assert.deepEqual(rounds, ["a b? c?", "a b? c?", "a b,c?", "a b,c?", "a b? c?"]);
 });
 
-test("a combined request has one id, at most 32 puts and at most 7,500 bytes of them", async (t) => {
+test("a combined request has one id, at most 16 puts and at most 7,500 bytes of them", async (t) => {
   const { cache, putAll, requests, sent } = await offered(t, undefined, { maxConnections: 1 });
-  await putAll(range(36).map(String));
-  assert.deepEqual(sent(), ["0", range(33).slice(1).join(), "33,34,35"]);
+  await putAll(range(20).map(String));
+  assert.deepEqual(sent(), ["0", range(17).slice(1).join(), "17,18,19"]);
   const { body, headers } = requests.splice(0).at(-1);
-  assert.deepEqual([Object.keys(body), body.puts[0]], [["puts", "request_id"], { key: "33", value: 34 }]);
+  assert.deepEqual([Object.keys(body), body.puts[0]], [["puts", "request_id"], { key: "17", value: 18 }]);
   assert.ok(headers["simpul-request-id-ttl-ms"] > HANG_MS);
   const lengths = { a: 1, b: 1500, c: 1500, d: 1500, e: 1, f: 2000, g: 1 };
   await Promise.all(Object.entries(lengths).map(([key, length]) => cache.put(key, "é".repeat(length))));
