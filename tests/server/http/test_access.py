@@ -19,34 +19,12 @@ from simpul_server.atomic.fields import GroupOperation
 from simpul_server.catalog import OPERATIONS, READS
 from tests.harness.clients.task_stats import heartbeat
 from tests.harness.clients.wire import connected, get
-from tests.harness.support import Answer, NodeProcess, call, founders, redis_server, running, shared_cluster, wait_until
+from tests.harness.support import Answer, call, founders, redis_server, running, shared_cluster, wait_until
+from tests.server.http.guarded_node import ROOT, SECRET, Guarded, bearer
 
-SECRET = "the-secret-of-this-cluster"
 INSIDE, OUTSIDE = "{a}:x", "{b}:x"
 PREFIX = "{a}:"
 REFUSED = (401, 403, 500)
-ROOT = str(Credential.root(SECRET))
-
-
-def bearer(key: str) -> dict[str, str]:
-    return {"Authorization": f"Bearer {key}"}
-
-
-class Guarded:
-    """A node that asks for keys, and keys for it."""
-
-    def __init__(self, node: NodeProcess) -> None:
-        self.node = node
-        self._keys: dict[tuple[str, ...], str] = {}
-
-    def key(self, *scopes: str, **options: Any) -> str:
-        """Return a key with these scopes, cached by its arguments."""
-        if scopes not in self._keys or options:
-            made = Credential.make()
-            body = {"name": "test", "digest": made.digest.hex(), "allow": scopes, **options}
-            assert self.node.post("/access/create-key", body, **bearer(ROOT)).status == 200
-            self._keys[scopes] = str(made)
-        return self._keys[scopes]
 
 
 @pytest.fixture(scope="module")

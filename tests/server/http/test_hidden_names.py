@@ -20,7 +20,7 @@ from simpul_server.lock.deadlock import blocked_locks
 from simpul_server.queue.listing import unattended
 from tests.harness.in_process.loop_node import LoopNode
 from tests.harness.support import DEADLINE_S, Answer, call, redis_server, wait_until
-from tests.server.http.test_access import ROOT, SECRET, Guarded, bearer
+from tests.server.http.guarded_node import ROOT, SECRET, Guarded, bearer
 
 pytestmark = pytest.mark.slow
 

@@ -6,7 +6,7 @@ import pytest
 
 from simpul_server.settings import redis_url
 from simpul_server.store.connection.dial import DialError, dial
-from tests.cluster.redis.replicas.test_replica_setups import checked_risks, primary_with
+from tests.cluster.redis.replicas.setups import checked_risks, primary_with
 from tests.cluster.redis.reported_status import risks
 from tests.cluster.write_probes import PUBLISH
 from tests.harness.clients.traffic import ok

@@ -4,48 +4,23 @@
 """
 
 import re
-from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
 import pytest
 
 from tests.cluster.redis.check_command import broken_promises, checked
+from tests.cluster.redis.replicas.setups import BACKUP, checked_risks, primary_with
 from tests.cluster.redis.reported_status import in_sync_ports, risks
 from tests.cluster.write_probes import PUBLISH
 from tests.harness.clients.traffic import ok
 from tests.harness.network.redis_proxy import proxied
 from tests.harness.nodes.raft_cluster import complete_replicas
 from tests.harness.redis.redis_servers import ask, redis_cluster, watched
-from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, free_port, redis_server, wait_until
+from tests.harness.support import DEFAULT_FLAVOUR, cluster, free_port, redis_server, wait_until
 
 pytestmark = pytest.mark.slow
 
-BACKUP = ("--replica-priority", "0")
 CAN_LOSE = "can lose acknowledged messages"
-
-
-@contextmanager
-def primary_with(folder: Path, *replica_options: tuple[str, ...]) -> Iterator[list[RedisServer]]:
-    """A primary and one online replica for each tuple of options."""
-    with ExitStack() as stack:
-        primary = stack.enter_context(redis_server(folder / "0", DEFAULT_FLAVOUR, "--repl-diskless-sync-delay", "0"))
-        follow = ("--replicaof", "127.0.0.1", str(primary.port))
-        replicas = [
-            stack.enter_context(redis_server(folder / str(number), DEFAULT_FLAVOUR, *follow, *options))
-            for number, options in enumerate(replica_options, 1)
-        ]
-        wait_until(lambda: str(ask(primary, "INFO", "replication")).count("online") == len(replicas), "the replicas")
-        wait_until(
-            lambda: all(ask(replica, "INFO")["master_link_status"] == "up" for replica in replicas), "the copies"
-        )
-        yield [primary, *replicas]
-
-
-def checked_risks(server: RedisServer) -> dict[str, str]:
-    exit_code, result = checked(server.url, "--json")
-    assert exit_code == 0, result
-    return result["servers"][0]["risks"]
 
 
 def without_details(warning: str) -> str:

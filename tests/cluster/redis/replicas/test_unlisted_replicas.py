@@ -6,7 +6,7 @@ import pytest
 
 from simpul_server.store.durability.replication import Replication
 from simpul_server.store.durability.unlisted_replicas import UnlistedReplicas
-from tests.cluster.redis.replicas.test_replica_setups import BACKUP, primary_with
+from tests.cluster.redis.replicas.setups import BACKUP, primary_with
 from tests.cluster.redis.reported_status import in_sync_ports, view
 from tests.cluster.redis.simulated_replicas import with_replicas
 from tests.cluster.write_probes import PUBLISH
