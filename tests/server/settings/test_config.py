@@ -238,3 +238,14 @@ def test_every_setting_says_its_unit_what_it_accepts_and_what_it_does() -> None:
         assert setting.unit
         assert setting.accepts
         assert setting.about.endswith(".")
+
+
+def test_accepted_risks_are_read_in_any_case_and_order() -> None:
+    assert load({}).accepted_risks == set()
+    assert load({"SIMPUL_ACCEPT_RISKS": '"Flush, crash"'}).accepted_risks == {"crash", "flush"}
+
+
+@pytest.mark.parametrize("value", ["all", "crash,evict", "1"])
+def test_unknown_risk_is_refused_with_the_known_names(value: str) -> None:
+    with pytest.raises(ConfigError, match=r"SIMPUL_ACCEPT_RISKS=.* crash, eviction, failover, flush"):
+        load({"SIMPUL_ACCEPT_RISKS": value})
