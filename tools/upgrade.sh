@@ -1,5 +1,5 @@
 #!/bin/sh
-# Upgrades a host that `simpul init` of any release has set up: docs/operate/upgrade.md
+# Upgrades a host that `simpul init` of any release has set up: docs/operate/hosts.md#upgrade-three-hosts
 # Usage: sh upgrade.sh [--force] [--wait SECONDS] ARGUMENTS OF PIP INSTALL...
 set -eu
 fail() { echo "upgrade.sh: $*" >&2; exit 1; }

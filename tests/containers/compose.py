@@ -512,7 +512,7 @@ def test_readme_command_upgrades_the_last_release_and_the_host_activates_it(
 
 @pytest.mark.usefixtures("released_scripts")
 def test_manual_upgrades_the_last_release_node_by_node(checkout: Checkout) -> None:
-    steps = [example("docs/operate/upgrade.md", text) for text in ("--no-deps $node", "exec -T n1")]
+    steps = [example("docs/operate/compose.md", text) for text in ("--no-deps $node", "exec -T n1")]
     log = checkout.folder / "upgrade.log"
     with log.open("w") as output, checkout.start("\n".join(steps), output) as upgrade:
 

@@ -17,7 +17,7 @@ from tests.harness.support import ROOT
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
 
 WORKS = "locks, queues and caches work"
-UPGRADE = "docs/operate/upgrade.md"
+UPGRADE = "docs/operate/kubernetes-upgrade.md"
 
 
 def required(config: pytest.Config, option: str) -> str:

@@ -38,15 +38,15 @@ pytestmark = pytest.mark.timeout(3600)
 
 RELEASE_0_9_0 = COMMITS["0.9.0"]
 """The last one whose units start Redis directly."""
-BUILD, UPGRADE, ACTIVATE = blocks("upgrade.md", "Upgrade three hosts")
+BUILD, UPGRADE, ACTIVATE = blocks("hosts.md", "Upgrade three hosts")
 RENEW, INSTALL_CERTIFICATES = blocks("secure.md", "Renew certificates")
 STOP, START = blocks("nodes.md", "Take a host down")
 (BACK_UP,) = blocks("backup.md", "Back up three hosts")
 COPY_SNAPSHOT, REPLACE_DATA, START_REDIS = blocks("backup.md", "Restore with Sentinel")
 PREPARE, SWAP, START_RESTORED, NAME_RESTORED = blocks("backup.md", "Restore a group")
 (UNDO,) = blocks("backup.md", "Undo the restore of a group")
-(ACCEPT_LOSS,) = blocks("install.md", "When a server of a group fails")
-(UPGRADE_REDIS,) = blocks("upgrade.md", "Upgrade Redis on three hosts")
+(ACCEPT_LOSS,) = blocks("hosts.md", "When a server of a group fails")
+(UPGRADE_REDIS,) = blocks("hosts.md", "Upgrade Redis on three hosts")
 MAKE_PASSWORD, ADD_PASSWORD, USE_PASSWORD, REMOVE_OLD_PASSWORD = blocks("secure.md", "Change the password of Redis")
 PREPARE_CONVERSION, CONVERT, FINISH_CONVERSION = blocks("nodes.md", "Move from Sentinel to a group")
 OUTAGE_LEASE_S = 150

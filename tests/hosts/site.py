@@ -57,7 +57,8 @@ class Site:
     def install(self, checkout: Path) -> str:
         """Follows the guide of this checkout, and returns the output."""
         self.check_out(checkout)
-        guide = "".join(blocks("install.md", step, checkout)[0] for step in INSTALL_STEPS)
+        name = "hosts.md" if (checkout / "docs/operate/hosts.md").exists() else "install.md"
+        guide = "".join(blocks(name, step, checkout)[0] for step in INSTALL_STEPS)
         output = self.type(guide.replace("simpul init", "simpul init --failover simpul") if self.is_group else guide)
         self.operate("simpul keys create tests --allow lock:use: --allow cache:write: --allow cache:read: "
                      "--allow queue:publish: --allow queue:consume: > key")  # fmt: skip

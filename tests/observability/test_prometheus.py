@@ -348,7 +348,7 @@ def test_blocked_lock_alert_leaves_out_leaders_and_the_locks_that_the_runbook_ad
 
 def test_example_configuration_scrapes_at_least_once_a_minute() -> None:
     """test_alert_gaps.py runs the alerts at that interval. At a longer one, `rate(…[2m])` can lack its two samples."""
-    section = page("docs/operate/install.md").section("Prometheus")
+    section = page("docs/operate/prometheus.md").text
     (interval_s,) = re.findall(r"^ +scrape_interval: (\d+)s$", section, re.MULTILINE)
     assert int(interval_s) <= 60
 

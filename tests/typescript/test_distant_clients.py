@@ -45,7 +45,7 @@ def test_lease_of_thirty_round_trips_is_kept_beside_other_calls(
     clients: dict[str, Program], only_node: HttpNode
 ) -> None:
     """Each client begins without a connection, and holds a lock and a job for two leases."""
-    assert "Make a lease at least thirty times as long as a call takes." in page("docs/operate/install.md").text
+    assert "Make a lease at least thirty times as long as a call takes." in page("docs/operate/zones.md").text
     lease_ms = 30 * ROUND_TRIP_MS
     for name, client in clients.items():
         task = {"task": "act", "args": ["wait"]}

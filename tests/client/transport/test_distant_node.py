@@ -137,7 +137,7 @@ async def test_two_hanging_nodes_leave_time_for_a_third_after_a_slow_acquire(dis
 async def test_lease_length_that_a_renewal_on_a_new_tls_connection_needs(
     distant: DistantNodes, round_trips: int, hanging_nodes: int, is_kept: bool
 ) -> None:
-    """docs/operate/install.md advises thirty round trips."""
+    """docs/operate/zones.md advises thirty round trips."""
     ttl = round_trips * distant.round_trip_s
     with nullcontext() if is_kept else pytest.raises(LockLost):
         async with AsyncSimpul(URLS) as sp, sp.lock("a", ttl=ttl):

@@ -1,6 +1,6 @@
 """The life of a cluster with TLS, the default timeouts, and a round trip of 80 ms on every link.
 
-docs/operate/install.md states which distances work.
+docs/operate/zones.md states which distances work.
 """
 
 import threading

@@ -1,4 +1,4 @@
-"""The load balancer of a zone, with the `server` lines of docs/operate/install.md."""
+"""The load balancer of a zone, with the `server` lines of docs/operate/zones.md."""
 
 import re
 import shutil
@@ -33,7 +33,7 @@ SETTINGS = """listen simpul
 @contextmanager
 def zone_balancer(folder: Path, nodes: list[NodeProcess]) -> Iterator[str]:
     """Yields the URL of an HAProxy in the zone of the first node."""
-    section = (ROOT / "docs/operate/install.md").read_text().partition("### Use the node in the client's zone")[2]
+    section = (ROOT / "docs/operate/zones.md").read_text().partition("## Use the node in the client's zone")[2]
     servers = re.findall(r"^    server (\w+) \S+(.*)", section, re.MULTILINE)
     port = free_port()
     settings = SETTINGS.format(port=port)

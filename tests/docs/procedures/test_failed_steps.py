@@ -30,8 +30,8 @@ BACKUP = "kubernetes-backup.md"
         ("kubernetes.md", "--replicas=3"),
         ("move-topic.md", "final.jsonl"),
         ("move-topic.md", "queue purge"),
-        ("upgrade.md", "--no-deps $node"),
-        ("upgrade.md", "sh upgrade.sh"),
+        ("compose.md", "--no-deps $node"),
+        ("hosts.md", "sh upgrade.sh"),
     ],
 )
 def test_block_runs_nothing_after_a_failed_step(terminal: Terminal, page: str, containing: str) -> None:

@@ -25,7 +25,7 @@ def _contents(folder: Path) -> dict[Path, bytes]:
 
 
 def test_first_job_of_the_guide_takes_at_most_15_commands() -> None:
-    assert sum(len(block.splitlines()) for step in INSTALL_STEPS for block in blocks("install.md", step)) <= 15
+    assert sum(len(block.splitlines()) for step in INSTALL_STEPS for block in blocks("hosts.md", step)) <= 15
 
 
 def test_manual_has_the_examples_that_the_hosts_test_runs() -> None:

@@ -87,7 +87,7 @@ async def test_a_distant_redis_is_kept_busy():
 
 @pytest.mark.parametrize(("round_trip_s", "is_mostly_refused"), [(0.08, False), (0.12, True)])
 async def test_idle_redis_more_than_100_ms_away_is_taken_for_overloaded(round_trip_s, is_mostly_refused):
-    """docs/operate/install.md states this limit."""
+    """docs/operate/zones.md states this limit."""
     redis = ModelRedis(round_trip_s)
     await redis.shared.send(CALL)
     results, _ = await load(redis, 1)
