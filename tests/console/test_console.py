@@ -288,19 +288,6 @@ def test_node_serves_the_manual_page_that_an_error_links_to(page: Page, node: No
     assert node.get("/docs/../pyproject.toml").status == node.get("/docs/nothing.md").status == 404
 
 
-def test_links_of_earlier_releases_lead_to_the_new_page_and_heading(page: Page) -> None:
-    for old, new in {
-        "how-to/at-3-am.md#simpultopicstuck": "operate/runbook.md#simpultopicstuck",
-        "how-to/troubleshooting.md#503-store_nearly_full": "operate/runbook.md#redis-is-full",
-        "how-to/retry-safely.md#the-rules": "guide/http.md#retry-safely",
-    }.items():
-        page.goto(f"/docs/{old}")
-        expect(page).to_have_url(f"/docs/{new}")
-        expect(page.locator(f"#{new.partition('#')[2]}")).to_be_in_viewport()
-    response = page.request.get("/docs/how-to/workers.md", max_redirects=0)
-    assert (response.status, response.headers["location"]) == (301, "../../docs/guide/queues.md#run-a-worker")
-
-
 def test_compressed_static_files_fit_the_size_limit() -> None:
     assert sum(len(compressed) for _, compressed in console.load_files().values()) < COMPRESSED_BYTES_MAX
 

@@ -8,7 +8,6 @@ from playwright.sync_api import Page, expect
 from simpul_server.console import documents
 from tests.console.helpers import fail_once
 from tests.harness.manual_pages import page as read_page
-from tests.harness.nodes.released_links import destination, released_links
 from tests.harness.support import NodeProcess
 
 pytestmark = pytest.mark.slow
@@ -18,13 +17,6 @@ IS_BELOW_HEADER = """id => {
   const gap = document.getElementById(id)?.getBoundingClientRect().top - document.querySelector("header").offsetHeight;
   return gap >= 0 && gap < 40;
 }"""
-FOLLOW_LINK = """link => {
-  const brand = document.querySelector(".brand");
-  brand.href = `/docs/${link}`;
-  brand.click();
-}"""
-SHOWS_SECTION = """([name, heading]) =>
-  location.pathname === `/docs/${name}` && (document.querySelector(".target")?.id ?? "") === heading"""
 CONSOLE_EXAMPLE = """# Example
 
 ```console
@@ -35,24 +27,6 @@ $ echo '<b>one
 $ true
 ```
 """
-
-
-def test_a_heading_of_a_split_page_opens_on_its_new_page(page: Page) -> None:
-    page.goto("/docs/operate/change.md#restore-redis")
-    expect(page).to_have_url("/docs/operate/backup.md#restore-redis")
-    expect(page.get_by_role("heading", name="Restore Redis")).to_be_in_viewport()
-
-
-@pytest.mark.release
-def test_released_links_to_moved_sections_open_them(page: Page) -> None:
-    """The test of the sidebar finds the anchors of the sections that have not moved."""
-    links = [link for link in released_links() if "#" in link and link != "#".join(destination(link))]
-    assert "operate/install.md#sentinel" in links
-    page.goto("/docs/index.md")
-    expect(page.get_by_role("heading", level=1)).to_be_visible()
-    for link in sorted(links, key=destination):  # so that each page is rendered once
-        page.evaluate(FOLLOW_LINK, link)
-        page.wait_for_function(SHOWS_SECTION, arg=list(destination(link)))
 
 
 @pytest.mark.parametrize(("link", "text"), [("worker.go", "package main"), ("OpenAPI 3.1", "operationId")])
@@ -151,17 +125,13 @@ def test_copy_button_copies_only_the_commands_on_plain_http(page: Page, node: No
 def test_anchor_in_another_case_finds_its_heading(page: Page) -> None:
     page.goto("/docs/operate/runbook.md#SimpulNoLeader")
     expect(page.locator("#simpulnoleader")).to_be_focused()
-    page.goto("/docs/operate/change.md#Restore-Redis")
-    expect(page).to_have_url("/docs/operate/backup.md#restore-redis")
 
 
-@pytest.mark.parametrize("file", ["moved.json", "index.md"])
-@pytest.mark.first_cases(1)
-def test_page_opens_when_a_list_fails_to_load_and_the_next_click_loads_the_list(page: Page, file: str) -> None:
-    fail_once(page, file)
+def test_page_opens_when_the_index_fails_to_load_and_the_next_click_loads_it(page: Page) -> None:
+    fail_once(page, "index.md")
     page.goto("/docs/guide/flask.md")
     expect(page.locator("#flask")).to_be_visible()
-    page.locator(".brand").evaluate("link => link.href = '/docs/operate/change.md#restore-redis'")
+    page.locator(".brand").evaluate("link => link.href = '/docs/operate/backup.md'")
     page.locator(".brand").click()
     expect(page.locator(".pages [aria-current]")).to_have_text("Back up and restore")
 

@@ -73,10 +73,8 @@ def test_console_manual_and_openapi_stay_under_the_prefix(page: Page, base_url: 
     expect(page.locator(".open-search")).to_have_attribute("aria-keyshortcuts", "/ Control+K Meta+K")
     page.locator("header").get_by_role("link", name="Console").click()
     expect(page).to_have_url(base_url)
-    page.goto("docs/how-to/workers.md")
-    expect(page).to_have_url("docs/guide/queues.md#run-a-worker")
-    for old, new in {"docs": "index.md", "docs/": "index.md", "docs/how-to/workers.md": "guide/queues.md"}.items():
-        assert page.request.get(old).url.startswith(f"{base_url}docs/{new}")
+    for address in ("docs", "docs/"):
+        assert page.request.get(address).url == f"{base_url}docs/index.md"
     document = page.request.get("openapi.json")
     assert urljoin(document.url, document.json()["servers"][0]["url"]) == base_url
 

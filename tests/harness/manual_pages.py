@@ -83,8 +83,8 @@ class Page:
 
     @property
     def anchors(self) -> set[str]:
-        """What `#fragment` may name, as GitHub makes it from a heading or an `<a id>`."""
-        headings = _HEADING.findall(self.prose) + re.findall(r'<a id="([\w-]+)">', self.prose)
+        """What `#fragment` may name, as GitHub makes it from a heading."""
+        headings = _HEADING.findall(self.prose)
         return {re.sub(r"[^\w\- ]", "", heading.lower()).strip().replace(" ", "-") for heading in headings}
 
     def section(self, heading: str) -> str:

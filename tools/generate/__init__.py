@@ -14,7 +14,6 @@ MODULES = (
     "alert_rules",
     "lua_limits",
     "compose_script",
-    "public_surface",
 )
 
 

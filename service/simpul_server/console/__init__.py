@@ -4,15 +4,13 @@ The files in `static` are served without a build. Everybody can load the page, b
 all others. All URLs are relative, because a proxy may serve the node under a path: `{root}` in HTML is filled in.
 
 The documentation is served too, as text or as a web page, because an operator may have no other access to it in an
-emergency. Alerts and errors of earlier releases link to pages that have moved; `static/moved.json` says where to.
-The viewer in `static/manual` renders and searches the pages in the browser.
+emergency. The viewer in `static/manual` renders and searches the pages in the browser.
 
 Files are read and compressed at their first request, in a thread, because a search requests all pages at once.
 """
 
 import asyncio
 import gzip
-import json
 import re
 from functools import cache
 from importlib.resources import files
@@ -32,7 +30,6 @@ _TYPES = {
     "yaml": "text/plain; charset=utf-8",
     "txt": "text/plain; charset=utf-8",
     "md": "text/markdown; charset=utf-8",
-    "json": "application/json; charset=utf-8",
 }
 _HEADERS = {
     # The page may run only scripts from this node, and send requests only to this node.
@@ -78,13 +75,6 @@ def documents() -> dict[str, Path]:
 
 
 @cache
-def moved() -> dict[str, str]:
-    """The present place of each former page, and of each of its headings that has another name or page now."""
-    places: dict[str, str] = json.loads(load_files()["moved.json"][0])
-    return places
-
-
-@cache
 def _document(name: str) -> tuple[bytes, bytes]:
     """The original and the compressed form."""
     data = documents()[name].read_bytes()
@@ -102,18 +92,13 @@ async def _send_document(request: Request) -> Response:
 
 
 def _document_response(request: Request) -> Response:
-    """A page of the documentation: as HTML to a browser, as the original text to others.
-
-    A browser finds a moved page by itself, because only it knows the heading that was asked for.
-    """
+    """A page of the documentation: as HTML to a browser, as the original text to others."""
     name = request.path_params.get("name")
     if not name:
         return RedirectResponse(f"{_relative_root(request)}docs/index.md", 302, _HEADERS)
     is_page = name.endswith(".md") or name not in documents()
     if is_page and "text/html" in request.headers.get("accept", ""):
         return _response(request, "docs.html", load_files()["docs.html"])
-    if name in moved():
-        return RedirectResponse(f"{_relative_root(request)}docs/{moved()[name]}", 301, _HEADERS)
     return _response(request, name, _document(name) if name in documents() else None)
 
 

@@ -1,14 +1,9 @@
 // Follows links between pages without a reload, which would discard the search index.
 
 import { BASE } from "../base-url.js";
-import { ROOT, cached, isPage, pageName } from "./pages.js";
+import { isPage, pageName } from "./pages.js";
 
 const SAVE_POSITION_AFTER_MS = 200;
-const loadMoved = cached(async () => {
-  const response = await fetch(`${BASE}console/moved.json`);
-  if (!response.ok) throw new Error(`status ${response.status}`);
-  return Object.entries(await response.json());
-});
 let shownPage = null;
 let latestVisit = 0;
 let saveTimer;
@@ -25,23 +20,16 @@ async function visit({ prepare, show }) {
   clearTimeout(saveTimer);
   const thisVisit = ++latestVisit;
   const position = history.state?.scrollY;
-  const name = pageName(location);
+  const page = pageName(location);
   const anchor = requestedAnchor();
-  // Only old addresses need this list.
-  const moved = new Map(await loadMoved().catch(console.warn));
-  if (thisVisit !== latestVisit) return;
-  const [page, section] = (moved.get(`${name}#${anchor}`) ?? moved.get(name) ?? name).split("#");
   if (page !== shownPage) {
     const { content, isLoaded } = await prepare(page);
     if (thisVisit !== latestVisit) return;
-    // Pictures are relative to the new address.
-    if (page !== name) history.replaceState(null, "", ROOT + page);
     show(page, content);
     shownPage = isLoaded ? page : null;
   }
-  // A heading that has kept its name needs no entry in moved.json. A row that is gone leaves its section.
-  const target = [anchor, section, anchor.split(":")[0]].map((id) => document.getElementById(id)).find(Boolean);
-  if (page !== name) history.replaceState(null, "", ROOT + page + (target ? `#${target.id}` : ""));
+  // A row that is gone leaves its section.
+  const target = document.getElementById(anchor) ?? document.getElementById(anchor.split(":")[0]);
   document.querySelector(".target")?.classList.remove("target");
   target?.classList.add("target");
   target?.setAttribute("tabindex", -1);
