@@ -15,7 +15,10 @@ from tests.typescript.telemetry.collector import Collector, collecting
 from tests.typescript.telemetry.programs import Programs
 
 _HERE = Path(__file__).parent
-_RECIPES = {"docs/guide/jobs.md": ["error_reports.py"], "docs/guide/typescript.md": ["client.ts", "error-reports.ts"]}
+_RECIPES = {
+    "docs/guide/error-reports.md": ["error_reports.py"],
+    "docs/guide/typescript.md": ["client.ts", "error-reports.ts"],
+}
 
 
 @pytest.fixture(scope="session")

@@ -124,7 +124,7 @@ def test_worker_command_logs_jobs_by_default_only_on_a_terminal(
 def test_watchfiles_line_of_the_guide_reloads_an_edited_task(
     sp: Simpul, urls: list[str], name: Name, tmp_path: Path
 ) -> None:
-    (command,) = re.findall(r"^watchfiles .*", (ROOT / "docs/guide/jobs.md").read_text(), re.MULTILINE)
+    (command,) = re.findall(r"^watchfiles .*", (ROOT / "docs/operate/workers.md").read_text(), re.MULTILINE)
     topic, shop = name(), tmp_path / "shop.py"
     shop.write_text(SHOP.format(topic=topic, result="old"))
     with running(command, tmp_path, urls):

@@ -13,7 +13,7 @@ from tests.harness.network.scripted_server import ScriptedServer, response
 
 pytestmark = pytest.mark.slow
 
-RECIPES = {block.file: block.text for block in page("docs/guide/jobs.md").blocks}
+RECIPES = {block.file: block.text for block in page("docs/guide/error-reports.md").blocks}
 DJANGO_SETTINGS = page("docs/guide/django.md").blocks[0].text
 
 TASKS = """
