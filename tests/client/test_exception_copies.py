@@ -9,7 +9,6 @@ from collections.abc import Iterator
 import pytest
 import simpul
 from simpul import Retry, SimpulError
-from simpul.common.saved_text import NotUnicode
 from simpul.queue.failure import MisfitRetry
 from simpul.transport.response_errors import ConnectionFailed
 from simpul.transport.wire import NotHttp
@@ -21,7 +20,6 @@ _SPECIAL: list[BaseException] = [
     Retry(3, "busy", count_attempt=False),
     MisfitRetry("another step"),
     NotHttp(),
-    NotUnicode(UnicodeDecodeError("utf-8", b"a\n\xff", 2, 3, "invalid")),
     ConnectionFailed(OSError("reset"), was_reused=True, was_sent=False),
 ]
 

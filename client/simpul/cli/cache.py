@@ -54,7 +54,7 @@ def put(key: str, value: str | None, ttl: float | None, tags: tuple[str, ...], u
     Example:
       simpul cache put user:7 '{"name":"Ada"}' --ttl 60
     """
-    client(url).put(key, single_value(value, "simpul cache put KEY < FILE"), ttl=ttl, tags=tags)
+    client(url).put(key, single_value(value), ttl=ttl, tags=tags)
 
 
 @cache.command()

@@ -187,7 +187,7 @@ def test_input_that_windows_saved_gives_the_same_messages_and_values(sp: Simpul,
     topic = name()
     assert fed('{"a":"ö"}\r\nNaN\r\n\r\n'.encode("utf-8-sig"), "queue", "publish", topic).returncode == 0
     assert [one.data for one in sp.topic(topic).peek()] == [{"a": "ö"}, "NaN"]
-    assert fed("Köln\r\n".encode("utf-16"), "cache", "put", topic, "--ttl", "5m").returncode == 0
+    assert fed("Köln\r\n".encode("utf-8-sig"), "cache", "put", topic, "--ttl", "5m").returncode == 0
     assert sp.get(topic) == "Köln"
 
 

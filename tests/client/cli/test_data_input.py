@@ -1,4 +1,4 @@
-"""How `queue publish`, `queue signal` and `cache put` read their data, and when they warn."""
+"""How `queue publish`, `queue signal` and `cache put` read their data."""
 
 import json
 import os
@@ -32,75 +32,47 @@ def shell(line: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(["sh", "-c", line], capture_output=True, text=True, timeout=120, check=False)
 
 
-def test_mistaken_arguments_are_sent_as_strings_with_the_right_form(sp: Simpul, name: Name) -> None:
+def test_json_is_sent_as_it_is_and_other_text_as_a_string(sp: Simpul, name: Name) -> None:
+    strings = ["-", f"@{__file__}", "'{to:a}'", "[a,b]", "[", "False", "0207e51", "42e7051", "NaN"]
+    documents = ['"False"', "[1, 2]", "4207e51"]
+    texts = [*strings, *documents]
+    for arguments, stdin in ((texts, "not for this command"), ([], "\n".join(texts))):
+        topic = sp.topic(name())
+        assert warnings_of("queue", "publish", topic.name, *arguments, stdin=stdin) == ""
+        assert [message.data for message in topic.peek(max=20)] == [*strings, *map(json.loads, documents)]
+
+
+def test_publish_refuses_a_dash_in_place_of_the_standard_input(sp: Simpul, name: Name) -> None:
     topic = sp.topic(name())
-    forms = {
-        "-": "publish TOPIC < FILE",
-        f"@{__file__}": "publish TOPIC < FILE",
-        "'{to:a}'": r'"{\"to\":\"a\"}" in cmd',
-        "[a,b]": """'{"to":"a"}' in sh""",
-        "False": "write false",
-        "None": "write null",
-    }
-    warnings = warnings_of("queue", "publish", topic.name, *forms, "False").splitlines()
-    for form, warning in zip(forms.values(), warnings, strict=True):
-        assert form in warning
-    assert [message.data for message in topic.peek()] == [*forms, "False"]
-    assert "put KEY < FILE" in warnings_of("cache", "put", topic.name, f"@{__file__}")
+    done = forked_nodes.run(os.environ, "queue", "publish", topic.name, "-", said="1\n", timeout_s=60)
+    assert (done.returncode, topic.peek()) == (2, [])
+    assert "leave DATA out" in done.stderr
 
 
-def test_ordinary_text_gets_no_warning(name: Name) -> None:
-    texts = ["@ada", "@" + "a" * 5000, __file__, "[INFO] started", "'tis true", "none", '"False"', "[1, 2]", ""]
-    assert warnings_of("queue", "publish", name(), *texts, stdin="not for this command") == ""
-    assert warnings_of("queue", "publish", name(), stdin="\n".join([*texts, "-", f"@{__file__}"])) == ""
-
-
-def test_commit_hash_that_is_a_number_is_sent_with_one_warning(sp: Simpul, name: Name) -> None:
-    key = name()
-    for words, stdin in (
-        (("cache", "put", key, "4207e51"), ""),
-        (("cache", "put", key), "4207e51\n"),
-        (("queue", "publish", key, "4207e51", "12345678901e2"), ""),
-        (("queue", "publish", key), "4207e51\n1e00001\n"),
-    ):
-        (warning,) = warnings_of(*words, stdin=stdin).splitlines()
-        assert "is sent as a number" in warning
-    assert sp.get(key) == 4207e51
-
-
-def test_other_numbers_and_hashes_get_no_warning(sp: Simpul, name: Name) -> None:
-    topic = sp.topic(name())
-    numbers = ["1e6", "207e51", "4.207e54", "4207e+51", "4207E51", "-4207e51", "4207051", "[4207e51]"]
-    strings = ["0207e51", "4207f51", "42e7051"]  # no valid JSON, or too large for a number
-    assert warnings_of("queue", "publish", topic.name, *numbers, '"4207e51"', *strings) == ""
-    assert [message.data for message in topic.peek()][len(numbers) :] == ["4207e51", *strings]
-
-
-def test_json_on_several_lines_is_published_by_line_with_one_warning(sp: Simpul, name: Name) -> None:
-    topic = sp.topic(name())
-    (warning,) = warnings_of("queue", "publish", topic.name, stdin="[\n  1,\n  2\n]\n[3,\n4]").splitlines()
-    assert "jq -c ." in warning
-    assert [message.data for message in topic.peek()] == ["[", "  1,", 2, "]", "[3,", "4]"]
-
-
-@pytest.mark.parametrize("names", [".\0./a.log\0./é\0", "a\0a/b\0", "./a\0./b\0", "./line\nend\0"])
-def test_names_from_find_print0_are_stored_unchanged_with_one_warning(sp: Simpul, name: Name, names: str) -> None:
-    topic = sp.topic(name())
-    (warning,) = warnings_of("queue", "publish", topic.name, stdin=names).splitlines()
-    assert "xargs -0" in warning
-    assert [message.data for message in topic.peek()] == names.split("\n")
+def test_names_from_find_print0_are_stored_unchanged(sp: Simpul, name: Name) -> None:
+    topic, names = sp.topic(name()), "/\0/bin\0/etc\0"
+    assert warnings_of("queue", "publish", topic.name, stdin=names) == ""
     assert warnings_of("cache", "put", topic.name, stdin=names) == ""
-    assert sp.get(topic.name) == names
+    assert [topic.peek()[0].data, sp.get(topic.name)] == [names, names]
+
+
+@pytest.mark.parametrize("command", ["queue publish {}", "cache put {}", "queue signal {} j approved -"])
+def test_utf_16_on_the_standard_input_is_refused_by_name(sp: Simpul, name: Name, command: str) -> None:
+    topic = sp.topic(name())
+    stdin = "ab\n".encode("utf-16-le").decode()  # also valid UTF-8
+    done = forked_nodes.run(os.environ, *command.format(topic.name).split(), said=stdin, timeout_s=60)
+    assert (done.returncode, topic.peek(), sp.get(topic.name)) == (1, [], None)
+    assert "standard input: the text is UTF-16-LE, not UTF-8. Nothing was" in done.stderr
 
 
 @pytest.mark.slow
-def test_advice_for_find_print0_publishes_each_name(sp: Simpul, name: Name, tmp_path: Path) -> None:
+def test_recipe_for_find_print0_publishes_each_name(sp: Simpul, name: Name, tmp_path: Path) -> None:
     topic = sp.topic(name())
     for file in ("a b", "line\nend"):
         (tmp_path / file).touch()
-    advice = warnings_of("queue", "publish", name(), stdin="./a\0").strip().rpartition("write: ")[2]
-    line = advice.replace("...", ". -type f").replace("TOPIC", topic.name)
-    assert shell(f"cd {tmp_path} && {line}").stderr == ""
+    assert (
+        shell(f"cd {tmp_path} && find . -type f -print0 | xargs -0 simpul queue publish {topic.name} --").stderr == ""
+    )
     assert sorted(message.data for message in topic.peek()) == ["./a b", "./line\nend"]
 
 

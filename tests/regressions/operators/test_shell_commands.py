@@ -37,13 +37,9 @@ def test_perl_script_with_crlf_and_an_option_runs(shop: Shop, simpul: Run) -> No
     assert (done.stdout, done.stderr) == (b"ran", b"")
 
 
-@pytest.mark.first_cases(2)
-@pytest.mark.parametrize(
-    ("line", "encoding"), [("../a", "utf-16-le"), ("key\0value", "utf-8"), ("/是", "utf-16-le"), ("./a", "utf-32-le")]
-)
-def test_input_with_nul_bytes_is_published_without_a_warning(shop: Shop, simpul: Run, line: str, encoding: str) -> None:
-    assert simpul("queue", "publish", shop.topic.name, stdin=f"{line}\n".encode(encoding)).stderr == b""
-    assert [message.data for message in shop.topic.peek()] == [line]
+def test_input_with_a_nul_byte_is_published_without_a_warning(shop: Shop, simpul: Run) -> None:
+    assert simpul("queue", "publish", shop.topic.name, stdin=b"key\0value\n").stderr == b""
+    assert [message.data for message in shop.topic.peek()] == ["key\0value"]
 
 
 @pytest.mark.release

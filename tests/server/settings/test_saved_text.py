@@ -5,7 +5,7 @@ from pathlib import Path
 import click
 import pytest
 from simpul.cli.options import Seconds
-from simpul.common.saved_text import NotUnicode, arriving_lines
+from simpul.common.saved_text import NotUnicode, file_lines, utf8_lines, utf8_text
 from simpul.transport.api_key import find_key
 
 from simpul_server.settings import cluster_secret, config
@@ -21,23 +21,40 @@ def test_lines_are_the_same_however_they_were_saved_and_cut(encoding: str, end: 
         data = (end.join(lines) + last).encode(encoding)
         for size in (1, 3, len(data)):
             chunks = (data[at : at + size] for at in range(0, len(data), size))
-            assert [line for group in arriving_lines(chunks) for line in group] == lines
+            assert [line for line in file_lines(chunks) if line.strip()] == lines
 
 
 @pytest.mark.parametrize("size", [1, 100])
 def test_a_lone_carriage_return_ends_no_line_in_input_with_a_line_feed(size: int) -> None:
     data = b"10%\r50%\r100%\na\r\nb\rc"
     chunks = (data[at : at + size] for at in range(0, len(data), size))
-    assert [line for group in arriving_lines(chunks) for line in group] == ["10%\r50%\r100%", "a", "b\rc"]
+    assert [line for group in utf8_lines(chunks) for line in group] == ["10%\r50%\r100%", "a", "b\rc"]
 
 
 def test_a_short_line_does_not_wait_for_the_next_one() -> None:
     chunks = iter([b"1\n", b"2\n", b"\xe4\n"])
-    groups = arriving_lines(chunks)
+    groups = utf8_lines(chunks)
     assert (next(groups), next(groups)) == (["1"], ["2"])
     with pytest.raises(NotUnicode, match=r"line 3 is not UTF-8 \(byte 0xE4\)"):
         next(groups)
-    assert not list(arriving_lines([]))
+    assert not list(utf8_lines([]))
+
+
+@pytest.mark.parametrize("encoding", ["utf-16", "utf-16-le", "utf-16-be", "utf-32", "utf-32-le", "utf-32-be"])
+@pytest.mark.parametrize("text", ["7", '{"a":1}', "/是\n", "Köln\r\nBonn\r\n"])
+def test_standard_input_in_utf_16_or_utf_32_is_refused_by_name(encoding: str, text: str) -> None:
+    data, cause = text.encode(encoding), f"is {encoding.upper()}, not UTF-8"
+    with pytest.raises(NotUnicode, match=cause):
+        utf8_text(data)
+    with pytest.raises(NotUnicode, match=cause):
+        next(utf8_lines([data]))
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig"])
+@pytest.mark.parametrize("text", ["/\0/bin\0/etc\0", ".\0./é\0", "a\0b.log\0", "7\0seven", "\0name"])
+def test_standard_input_with_nul_bytes_stays_as_it_is(encoding: str, text: str) -> None:
+    data = text.encode(encoding)
+    assert (utf8_text(data), list(utf8_lines([data]))) == (text, [[text]])
 
 
 @pytest.mark.parametrize("encoding", ENCODINGS)

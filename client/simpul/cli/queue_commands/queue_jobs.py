@@ -167,7 +167,7 @@ def signal(
     from simpul.tasks import jobs  # noqa: PLC0415
 
     source = topic_of(topic, subscription, url)
-    value = None if data is None else single_value(data, "simpul queue signal TOPIC ID NAME - < FILE")
+    value = None if data is None else single_value(data)
     hints = PrintedHints([job_id])
     with hints.exit_if_unknown():
         is_stored = source._client._run(jobs.signal(source, job_id, name, value, numbered=numbered, hints=hints))
