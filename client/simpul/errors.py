@@ -1182,6 +1182,24 @@ class ScriptSetStrandsData(SimpulError):
     layout: str
 
 
+class ScriptSetObsolete(SimpulError):
+    """Script set too old."""
+
+    code = "script_set_obsolete"
+    status = 409
+    retry = "no"
+    version: int
+
+
+class ScriptTakeoverPending(SimpulError):
+    """The cluster still runs scripts of 0.16.0 or earlier."""
+
+    code = "script_takeover_pending"
+    status = 503
+    retry = "later"
+    version: int
+
+
 class ScriptSetMoved(SimpulError):
     """Active script set changed concurrently."""
 
@@ -1372,6 +1390,8 @@ BY_CODE: dict[str, type[SimpulError]] = {
     "script_set_too_large": ScriptSetTooLarge,
     "script_set_not_loaded": ScriptSetNotLoaded,
     "script_set_strands_data": ScriptSetStrandsData,
+    "script_set_obsolete": ScriptSetObsolete,
+    "script_takeover_pending": ScriptTakeoverPending,
     "script_set_moved": ScriptSetMoved,
     "script_absent": ScriptAbsent,
     "duty_stale": DutyStale,

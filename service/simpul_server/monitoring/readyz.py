@@ -16,6 +16,7 @@ from simpul_server.error_registry import (
     NodeDiskChanged,
     NoDelegation,
     ScriptSetTooLarge,
+    ScriptTakeoverPending,
     StoreUnavailable,
 )
 from simpul_server.errors import SimpulError
@@ -66,7 +67,7 @@ class Ready(msgspec.Struct, omit_defaults=True):
     "/readyz",
     name="getReadiness",
     needs=FOR_EVERYBODY,
-    errors=(NoDelegation, LocksHeldBack, KeysUnconfirmed, NodeDiskChanged, ScriptSetTooLarge),
+    errors=(NoDelegation, LocksHeldBack, KeysUnconfirmed, NodeDiskChanged, ScriptSetTooLarge, ScriptTakeoverPending),
     example=Ready(True, "n1", "valkey 9.1.0 master 0f3c", ReadyPart(True), ReadyPart(True), ReadyPart(True)),
 )
 async def readyz(

@@ -5,9 +5,22 @@ from typing import Literal
 import msgspec
 
 from simpul_server.cluster.fields import DECISION_ERRORS
-from simpul_server.error_registry import ScriptSetMoved, ScriptSetNotLoaded, ScriptSetStrandsData, ScriptSetUnknown
+from simpul_server.error_registry import (
+    ScriptSetMoved,
+    ScriptSetNotLoaded,
+    ScriptSetObsolete,
+    ScriptSetStrandsData,
+    ScriptSetUnknown,
+)
 
-ACTIVATION_ERRORS = (*DECISION_ERRORS, ScriptSetUnknown, ScriptSetNotLoaded, ScriptSetStrandsData, ScriptSetMoved)
+ACTIVATION_ERRORS = (
+    *DECISION_ERRORS,
+    ScriptSetUnknown,
+    ScriptSetNotLoaded,
+    ScriptSetObsolete,
+    ScriptSetStrandsData,
+    ScriptSetMoved,
+)
 
 
 class ScriptSetNamed(msgspec.Struct):

@@ -4,12 +4,12 @@ import asyncio
 from typing import Protocol
 
 from simpul_server.decisions.node.reports import Reporting, ReportResponse
-from simpul_server.decisions.node.stored_sets import layout_refusal
+from simpul_server.decisions.node.stored_sets import layout_refusal, needs_takeover
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import InSync
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.state import State
-from simpul_server.error_registry import ClusterForeign, StoreUnblessed
+from simpul_server.error_registry import ClusterForeign, ScriptTakeoverPending, StoreUnblessed
 from simpul_server.errors import SimpulError
 from simpul_server.runtime import background
 from simpul_server.store.connection.incarnation import UNKNOWN, Incarnation
@@ -86,6 +86,8 @@ class Admission:
         return link.incarnation is not None and self._fence.accepts_primary(link.incarnation)
 
     def _refusal_at(self, link: Link, response: ReportResponse | None) -> SimpulError | None:
+        if needs_takeover(self._machine.state):
+            return ScriptTakeoverPending(version=self._machine.state.script_set)
         partitions = [partition.number for partition in self._primaries.partitions_of(link)]
         return response.error_for(partitions) if response is not None else None
 

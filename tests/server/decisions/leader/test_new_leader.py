@@ -16,6 +16,8 @@ from simpul_server.decisions.replicated.state import Node, State, StoredSet
 from simpul_server.error_registry import MemberUnknown, NodeOutdated, NotCommitted, ScriptSetNotLoaded
 from simpul_server.errors import SimpulError
 from simpul_server.raft.members import Members
+from simpul_server.store.lua_build.bundle import pack
+from tests.harness.in_process.small_script_set import small_set
 
 LEADER, OTHER = "http://n1", "http://n2"
 NEW = "a newer script set"
@@ -73,7 +75,7 @@ async def test_a_new_leader_activates_no_scripts_before_it_knows_who_has_loaded_
             leader.machine.state.activations.append(NEW)
 
     leader = Leader()
-    leader.machine.state.script_sets[NEW] = StoredSet(b"", 1, (1,), 0)
+    leader.machine.state.script_sets[NEW] = StoredSet(pack(small_set(1)), 1, (1,), 0)
     parts: dict[str, Any] = {"decisions": Log(), "shipped": None, "is_automatic": False}
     rollout = Rollout(leader.machine, node_statuses=leader.statuses, **parts)
     with pytest.raises(ScriptSetNotLoaded):
