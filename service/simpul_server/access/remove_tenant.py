@@ -39,6 +39,7 @@ class TenantRemoved(msgspec.Struct):
     memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=(*ERRORS, TenantUnknown),
+    removal_targets=("tenant",),
     examples=(Example({"tenant": "shop"}, TenantRemoved("shop")),),
 )
 async def remove_tenant(access: AccessContext, request: RemoveTenantRequest, caller: Caller) -> TenantRemoved:

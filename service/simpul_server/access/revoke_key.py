@@ -39,6 +39,7 @@ class KeyRevoked(msgspec.Struct):
     memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=(*ERRORS, AccessKeyUnknown),
+    removal_targets=("key_id",),
     examples=(Example({"key_id": "60303ae22b99"}, KeyRevoked("60303ae22b99")),),
 )
 async def revoke_key(access: AccessContext, request: RevokeKeyRequest, caller: Caller) -> KeyRevoked:

@@ -134,6 +134,18 @@ class Operation(Declared):
     examples: tuple[Example, ...] = ()
     takes_condition: bool = False
     """Whether If-Match and If-None-Match can replace `if_version`."""
+    null_means_unset: tuple[str, ...] = ()
+    """The fields that take any JSON, but in which a null is no value."""
+    removal_targets: tuple[str, ...] = ()
+    """The fields that select what the operation removes. A request is refused if its query, which a POST ignores, names
+    another target than its body. An ack or a release needs none, because it ends only what its caller holds.
+
+    Do not list `key`: gateways append their API key under that name."""
+    dry_run_field: str = ""
+    """The field that asks for a dry run. A request is refused if only its query asks for one."""
+    has_fixed_outcome_ttl: bool = False
+    """Whether the outcome is kept for the full time, whatever the header Simpul-Request-Id-Ttl-Ms says. Set this if a
+    late duplicate could grant or end a hold again."""
     is_idempotent: bool = False
     """Whether a retry changes nothing further, even if it arrives late. Read-only operations need not set this."""
     upkeep_lane: UpkeepLane | None = None

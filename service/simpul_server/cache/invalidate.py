@@ -80,6 +80,7 @@ class Invalidated(msgspec.Struct, kw_only=True):
         Need("cache:write", "prefix"),
     ),
     errors=(VersionMismatch, FillSuperseded),
+    removal_targets=("keys", "tag", "prefix"),
     examples=(
         Example({"key": "k"}, Invalidated(invalidated=1)),
         Example({"keys": ["k1", "k2"]}, Invalidated(invalidated=2)),

@@ -28,6 +28,7 @@ _URL = "http://127.0.0.1:8004"
     memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=(*DECISION_ERRORS, MemberUnknown, QuorumAtRisk),
+    removal_targets=("url",),
     examples=(Example({"url": _URL}, NodeChanged(True, _URL)),),
 )
 async def remove_node(authority: Authority, request: RemoveNodeRequest, caller: Caller) -> NodeChanged:

@@ -61,6 +61,7 @@ _TOKEN = 68_719_476_737
     upkeep_lane="locks",
     errors=(LockNotHeld, TokenStale, LockLost, LockModeMismatch, LockQuarantine, NoDelegation, LeaseNotCovered),
     refusal={"downgraded": False},
+    has_fixed_outcome_ttl=True,
     examples=(
         Example(
             {"resource": "r1", "owner": "alice", "token": _TOKEN},

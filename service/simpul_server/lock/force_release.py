@@ -76,6 +76,8 @@ class ForceReleased(msgspec.Struct, kw_only=True):
     proxy_rule="closed",
     errors=(NoSuchHold, NotCommitted, DecisionUnknown),
     refusal={"released": False},
+    removal_targets=("resource", "owner"),
+    has_fixed_outcome_ttl=True,
     examples=(
         Example(
             {"resource": "r1", "reason": "its host is gone"},

@@ -53,6 +53,7 @@ class Released(msgspec.Struct):
     upkeep_lane="locks",
     errors=(LockNotHeld, TokenStale),
     refusal={"released": False},
+    has_fixed_outcome_ttl=True,
     examples=(Example({"resource": "r1", "owner": "alice"}, Released()),),
 )
 async def release(locks: LockContext, request: ReleaseRequest) -> Released:

@@ -103,6 +103,7 @@ _TOKEN = 68_719_476_737
         NodeStopping,
     ),
     refusal={"upgraded": False},
+    has_fixed_outcome_ttl=True,
     examples=(
         Example(
             {"resource": "r1", "owner": "alice", "token": _TOKEN, "timeout": 2},

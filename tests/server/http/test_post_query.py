@@ -2,13 +2,13 @@
 
 import gzip
 import json
+import re
 from typing import Any
 
 import pytest
 
 from simpul_server.catalog import OPERATIONS
-from simpul_server.http.endpoints.post_query import REMOVAL_TARGETS
-from tests.harness.support import NodeProcess, call
+from tests.harness.support import ROOT, NodeProcess, call
 
 
 @pytest.mark.parametrize("query", ["topic=a", "queue=a", "Topic=a", "topics=a", "topic=default&topic=a"])
@@ -35,11 +35,13 @@ def test_invalidate_works_behind_a_gateway_that_appends_a_query(node: NodeProces
 
 @pytest.mark.parametrize("index", ["", "[]", "[0]", "%5B12%5D", ".0"])
 def test_each_removal_refuses_another_target_in_its_query(node: NodeProcess, index: str) -> None:
-    examples = {operation.path: operation.examples[0].request for operation in OPERATIONS}
-    for path, fields in REMOVAL_TARGETS.items():
-        for field in fields:
-            response = node.post(f"{path}?{field}{index}=s3cret", examples[path])
-            assert (response.status, response.json.get("field")) == (422, field), path
+    removals = [operation for operation in OPERATIONS if operation.removal_targets]
+    listed = (ROOT / "docs/reference/api.md").read_text().partition("The removals are ")[2].partition(".")[0]
+    assert {operation.path.rpartition("/")[2] for operation in removals} == set(re.findall("`(.+?)`", listed))
+    for operation in removals:
+        for field in operation.removal_targets:
+            response = node.post(f"{operation.path}?{field}{index}=s3cret", operation.examples[0].request)
+            assert (response.status, response.json.get("field")) == (422, field), operation.path
             assert b"s3cret" not in response.body
 
 

@@ -117,6 +117,12 @@ def test_header_shortens_the_life_of_an_outcome_except_for_locks(
             assert expected_s - DEADLINE_S < client.ttl(key) <= expected_s
 
 
+def test_every_lock_operation_with_a_request_id_keeps_its_outcome_for_the_full_time() -> None:
+    for operation in OPERATIONS:
+        if operation.path.startswith(("/lock/", "/atomic")) and "request_id" in operation.request.__struct_fields__:
+            assert operation.has_fixed_outcome_ttl, operation.path
+
+
 @pytest.mark.parametrize("ttl_ms", ["", "1.5", "-1", "90 s", "9" * 17])
 def test_non_numeric_header_is_refused(node: NodeProcess, key: str, ttl_ms: str) -> None:
     refusal = node.post("/cache/put", {"key": key, "value": 1}, Simpul_Request_Id_Ttl_Ms=ttl_ms).json

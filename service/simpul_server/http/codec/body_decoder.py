@@ -111,23 +111,21 @@ class TypeChecks:
     """
 
     def __init__(self, declared: Operation) -> None:
-        self._requests = declared.requests
-        self._replies = declared.replies
-        self._ignores_request_id = declared.ignores_request_id
+        self._declared = declared
 
     @cached_property
     def texts(self) -> TextCount:
-        return TextCount(*self._requests)
+        return TextCount(*self._declared.requests)
 
     @cached_property
     def loose(self) -> LooseFields:
-        return LooseFields(*self._requests, ignores_request_id=self._ignores_request_id)
+        return LooseFields(self._declared)
 
     @cached_property
     def hints(self) -> FieldHints:
-        return FieldHints(*self._requests)
+        return FieldHints(*self._declared.requests)
 
     @cached_property
     def has_payloads(self) -> bool:
         """Whether a response can contain payloads of clients. Only such responses are compressed."""
-        return holds_payloads(self._replies)
+        return holds_payloads(self._declared.replies)

@@ -14,11 +14,6 @@ from simpul_server.http.problem import Headers
 from simpul_server.limits import INTEGER_MAX
 from simpul_server.settings.config import Config
 
-_PACKAGES_WITH_FIXED_TTL = ("simpul_server.lock", "simpul_server.atomic")
-"""The packages whose operations ignore the header Simpul-Request-Id-Ttl-Ms.
-
-They keep a request's outcome for the full time, because a late duplicate must not grant or end a hold again.
-"""
 _REQUEST_ID_TTL_MS_MIN = 1_000
 
 
@@ -58,7 +53,7 @@ def request_id_ttl_parser(declared: Operation, config: Config) -> Callable[[byte
     The parser returns how long the request's outcome is kept for retries, or 0 for the default, and raises
     FieldInvalid. It caches its results, because a client sends the same header with every request.
     """
-    takes_ttl = _takes_request_id(declared) and declared.package not in _PACKAGES_WITH_FIXED_TTL
+    takes_ttl = _takes_request_id(declared) and not declared.has_fixed_outcome_ttl
 
     @lru_cache(maxsize=8)
     def parse(header: bytes) -> int:

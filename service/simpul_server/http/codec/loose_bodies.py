@@ -17,12 +17,11 @@ from msgspec import inspect as types
 from simpul.common.saved_text import NotUnicode, text_of
 
 from simpul_server.api.names import RequestId
+from simpul_server.api.operation import Operation
 from simpul_server.http.codec.body import GOT_A_FRACTION, decode
 from simpul_server.http.codec.text_count import alternatives
 
 _NULL = b"null"
-_ABOUT_A_HOLD = "metadata"
-"""This field can have any JSON, but a null in it has no meaning."""
 
 
 def in_utf8(body: bytes) -> bytes:
@@ -86,21 +85,21 @@ _PLAIN: dict[type, type] = {
 class LooseFields:
     """The nullable fields and the choices of one operation, whose requests may have several forms."""
 
-    def __init__(self, *requests: type[msgspec.Struct], ignores_request_id: bool = False) -> None:
-        fields = [field for kind in requests for field in msgspec.structs.fields(kind)]
+    def __init__(self, declared: Operation) -> None:
+        fields = [field for kind in declared.requests for field in msgspec.structs.fields(kind)]
         self._meaningful = {
             field.encode_name
             for field in fields
-            if field.default is not None and _takes_null(types.type_info(field.type)) and field.name != _ABOUT_A_HOLD
-        }
+            if field.default is not None and _takes_null(types.type_info(field.type))
+        }.difference(declared.null_means_unset)
         """Fields in which null has a meaning: payloads, and settings that a null resets."""
         self._choices = {field.encode_name for field in fields if _is_choice(types.type_info(field.type))}
         named = dict.fromkeys(field.encode_name for field in fields)
         shape: list[Any] = [(f"field_{place}", Raw | UnsetType, UNSET) for place in range(len(named))]
         # Some names, such as "all", are not possible as names of fields in Python, but they are in JSON.
         self._names = {f"field_{place}": name for place, name in enumerate(named)}
-        self._ignores_request_id = ignores_request_id
-        if ignores_request_id:
+        self._ignores_request_id = declared.ignores_request_id
+        if declared.ignores_request_id:
             shape.append(("request_id", RequestId | None, None))
         kind = msgspec.defstruct("Fields", shape, rename=self._names, forbid_unknown_fields=True)
         self._decoder = msgspec.json.Decoder(kind)

@@ -38,7 +38,7 @@ class OperationEndpoint(Endpoint):
         self._encode = msgspec.json.Encoder().encode
         self._short_body_bytes_max = min(self._body_bytes_max, LONG_BYTES)
         self._parse_request_id_ttl = request_id_ttl_parser(declared, config)
-        self.with_query = QueryHandler(self, self._decoder.checks, self._body_bytes_max)
+        self.with_query = QueryHandler(self, declared, self._decoder.checks, self._body_bytes_max)
         # A combined request carries several calls of one client. A node with middleware accepts none, because they
         # would bypass middleware that checks or counts each call by its fields.
         if declared.combined_form and not config.middleware:

@@ -10,6 +10,7 @@ from urllib.parse import parse_qsl
 
 import msgspec
 
+from simpul_server.api.operation import Operation
 from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.error_registry import BodyTooLarge, FieldInvalid
 from simpul_server.http.codec.body import UNREADABLE, finder, pause_after
@@ -20,23 +21,6 @@ from simpul_server.http.codec.loose_bodies import in_utf8
 from simpul_server.http.exchange import Exchange, RequestHandler
 from simpul_server.http.problem import HttpResponse
 
-REMOVAL_TARGETS = {
-    "/queue/purge": ("topic", "subscription", "state", "ids", "group"),
-    "/queue/cancel": ("topic", "subscription", "id"),
-    "/queue/rerun": ("topic", "subscription", "ids", "step", "stored_before_ms"),
-    "/queue/delete": ("topic",),
-    "/queue/unschedule": ("topic", "name"),
-    "/queue/unsubscribe": ("topic", "subscription"),
-    "/cache/invalidate": ("keys", "tag", "prefix"),
-    "/lock/force-release": ("resource", "owner"),
-    "/access/remove-tenant": ("tenant",),
-    "/access/revoke-key": ("key_id",),
-    "/cluster/remove-node": ("url",),
-}
-"""The fields that select what an operation removes. An ack or a release ends only what its caller holds.
-
-`key` only gets a warning: gateways append their API key under that name, and no default takes its place.
-"""
 _DRY_RUN = re.compile(r"dry([-_]?run)?", re.IGNORECASE)
 _FALSE_WORDS = ("false", "0", "no", "off", "none", "null")
 _OTHER_NUMBER = {"key": "keys", "keys": "key"}
@@ -49,9 +33,9 @@ _WARNING_BYTES_MAX = 1024
 class QueryRules:
     """The rules of one operation."""
 
-    def __init__(self, path: str, hints: FieldHints) -> None:
-        self.targets = REMOVAL_TARGETS.get(path, ())
-        self.guards_dry_run = path == "/queue/rerun"
+    def __init__(self, declared: Operation, hints: FieldHints) -> None:
+        self.targets = declared.removal_targets
+        self.dry_run_field = declared.dry_run_field
         self.hints = hints
         self.fields_in = finder(*hints.names)
 
@@ -61,7 +45,7 @@ class PostQuery:
 
     def __init__(self, rules: QueryRules, target: bytes, body: bytes) -> None:
         self._targets = rules.targets
-        self._guards_dry_run = rules.guards_dry_run
+        self._dry_run_field = rules.dry_run_field
         self._parameters = _parameters_of(target)
         fields = {name: field for name in self._parameters if (field := rules.hints.field_meant_by(name))}
         in_body = rules.fields_in(body) if fields else []
@@ -72,9 +56,9 @@ class PostQuery:
     def compare(self, request: msgspec.Struct) -> None:
         """Raises FieldInvalid if the request would remove something other than what the query names, or if only
         the query asks for a dry run."""
-        if self._guards_dry_run and not _value_of(request, "dry_run") and self._asks_for_dry_run():
+        if self._dry_run_field and not _value_of(request, self._dry_run_field) and self._asks_for_dry_run():
             reason = "only the query asks for a dry run. A POST ignores its query: put it in the body"
-            raise FieldInvalid(field="dry_run", reason=reason)
+            raise FieldInvalid(field=self._dry_run_field, reason=reason)
         for name, field in self._fields.items():
             value, texts = _value_of(request, field), self._parameters[name]
             if _agrees(texts, value):
@@ -139,16 +123,17 @@ def with_warning(reply: bytes, warning: str) -> bytes:
 class QueryHandler:
     """Handles an operation's requests that have a query string, so that other requests skip the check of it."""
 
-    def __init__(self, endpoint: RequestHandler, checks: TypeChecks, body_bytes_max: int) -> None:
+    def __init__(self, endpoint: RequestHandler, declared: Operation, checks: TypeChecks, body_bytes_max: int) -> None:
         self.operation = endpoint.operation
         self.with_combining: RequestHandler = self
         self._endpoint = endpoint
+        self._declared = declared
         self._checks = checks
         self._body_bytes_max = body_bytes_max
 
     @cached_property
     def _rules(self) -> QueryRules:
-        return QueryRules(self.operation.path, self._checks.hints)
+        return QueryRules(self._declared, self._checks.hints)
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
         takes_gzip = exchange.head.takes_gzip

@@ -41,6 +41,7 @@ class Deleted(msgspec.Struct):
     needs=(Need("queue:manage", "topic"),),
     proxy_rule="closed",
     errors=(TopicInUse, TopicUnknown),
+    removal_targets=("topic",),
     examples=(Example({"topic": "t"}, Deleted(deleted=True, purged=1)),),
 )
 async def delete(queues: QueueContext, request: DeleteRequest) -> Deleted:

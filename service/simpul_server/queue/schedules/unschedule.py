@@ -37,6 +37,7 @@ class Unscheduled(msgspec.Struct):
     name="unscheduleMessage",
     memory=ENDING,
     needs=(Need("queue:publish", "topic"),),
+    removal_targets=("topic", "name"),
     examples=(Example({"topic": "t", "name": "nightly"}, Unscheduled(unscheduled=True)),),
 )
 async def unschedule(queues: QueueContext, request: UnscheduleRequest) -> Unscheduled:

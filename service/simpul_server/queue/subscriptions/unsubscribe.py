@@ -50,6 +50,7 @@ class Unsubscribed(msgspec.Struct):
     memory=ENDING,
     needs=(Need("queue:manage", "topic"),),
     errors=(SubscriptionUnknown, TopicInUse),
+    removal_targets=("topic", "subscription"),
     examples=(Example({"topic": "t", "subscription": "s"}, Unsubscribed(unsubscribed=True, purged=1)),),
 )
 async def unsubscribe(queues: QueueContext, request: UnsubscribeRequest) -> Unsubscribed:
