@@ -59,16 +59,3 @@ def test_path_hints_know_the_synonyms_of_the_manual() -> None:
 )
 def test_refusal_names_alternatives_and_units(node: NodeProcess, path: str, body: Any, hint: str) -> None:
     assert hint in node.post(path, body).body.decode()
-
-
-@pytest.mark.parametrize("body", [b"'{key:k}'", b"{key:k}", b"'{key:", b"""'{"key":"k"}'""", rb"{\"key\":\"k\"}"])
-def test_body_with_shell_quoting_gets_cause_and_working_form(node: NodeProcess, body: bytes) -> None:
-    refusal = node.post("/cache/get", body).json
-    assert refusal["code"] == "body_not_json"
-    assert "PowerShell" in refusal["detail"]
-    assert "curl.exe -X POST -T body.json" in refusal["action"]
-
-
-@pytest.mark.parametrize("body", [b'{"key":"k",}', b"key=k", b"{"])
-def test_other_invalid_json_does_not_blame_the_shell(node: NodeProcess, body: bytes) -> None:
-    assert b"PowerShell" not in node.post("/cache/get", body).body

@@ -20,6 +20,14 @@ def test_a_body_may_have_a_byte_order_mark(node: NodeProcess, key: str, encoding
     assert node.get(f"/cache/{key}").json == "Köln"
 
 
+@pytest.mark.parametrize("query", ["", "?key=k"])
+@pytest.mark.parametrize("blanks", [0, LONG_BYTES])
+def test_body_in_a_code_page_is_refused_with_the_line(node: NodeProcess, query: str, blanks: int) -> None:
+    body = '{\n"key": "Köln"}' + " " * blanks
+    refusal = node.post(f"/cache/get{query}", body.encode("cp1252")).json
+    assert (refusal["code"], refusal["reason"]) == ("body_not_json", "line 2 is not UTF-8 (byte 0xF6)")
+
+
 def test_integer_field_accepts_a_decimal_point_and_payloads_are_unchanged(node: NodeProcess, key: str) -> None:
     granted = node.ok("/lock/acquire", resources=[key], owner="o", ttl_ms=30000.0)
     assert (granted["resources"], node.get(f"/lock/{key}").json["holder_count"]) == ([key], 1)

@@ -7,6 +7,7 @@ from typing import TypeVar
 
 import msgspec
 import orjson
+from simpul.common.saved_text import NotUnicode, text_of
 from starlette.types import Receive
 
 from simpul_server.api.remote_caller import CallerGone
@@ -81,21 +82,14 @@ GOT_A_FRACTION = f"got {_JSON_WORDS['float']}"
 body_decoder.py looks for this ending, and then accepts the number if its value is whole.
 """
 _NAMED = re.compile(r"`([^`]*)`")
-_SHELL_QUOTING = re.compile(rb"""\s*(?:'\s*\{|\{\s*(?:\\|\w+\s*:))""")
-"""Matches a JSON object that a shell has mangled, by keeping single quotes or backslashes or removing double quotes."""
-_SHELL_QUOTING_BYTES_MAX = 200
 
 
-class BodyMisquoted(BodyNotJson):
-    """Like `body_not_json`, but for a body whose quotes a shell has probably changed."""
-
-    detail_template = (
-        f"{BodyNotJson.detail_template} Your shell may have changed its quotes, as cmd and PowerShell do with -d '...'."
-    )
-    action = (
-        "Save the JSON as body.json, with its names and strings in double quotes. "
-        "In cmd and PowerShell, send it with: curl.exe -X POST -T body.json URL"
-    )
+def in_utf8(body: bytes) -> bytes:
+    """The body in UTF-8 without a byte order mark. Raises BodyNotJson."""
+    try:
+        return text_of(body).encode()
+    except NotUnicode as error:
+        raise BodyNotJson(reason=str(error)) from None
 
 
 def decode(decoder: "msgspec.json.Decoder[Request]", body: bytes, payload_field: str) -> Request:
@@ -112,8 +106,7 @@ def refusal_of(error: Exception, body: bytes, payload_field: str) -> SimpulError
         return _field_error(str(error))
     if isinstance(error, RecursionError):
         return FieldInvalid(field=payload_field, reason="is nested too deeply")
-    refusal = BodyMisquoted if _SHELL_QUOTING.match(body, 0, _SHELL_QUOTING_BYTES_MAX) else BodyNotJson
-    return refusal(reason=_why_not_json(body, error))
+    return BodyNotJson(reason=_why_not_json(body, error))
 
 
 def _field_error(text: str) -> SimpulError:

@@ -1,6 +1,7 @@
 """Decodes the JSON body of a POST into the request struct of its operation."""
 
 import asyncio
+from contextlib import suppress
 from functools import cached_property
 from typing import Any
 
@@ -14,12 +15,13 @@ from simpul_server.http.codec.body import (
     UNREADABLE,
     decode,
     finder,
+    in_utf8,
     pause_after,
     refusal_of,
 )
 from simpul_server.http.codec.compression import holds_payloads, refuse_encoded
 from simpul_server.http.codec.field_hints import FieldHints
-from simpul_server.http.codec.loose_bodies import LooseFields, decoders_of_whole_numbers, in_utf8
+from simpul_server.http.codec.loose_bodies import LooseFields, decoders_of_whole_numbers
 from simpul_server.http.codec.text_count import TextCount
 from simpul_server.http.problem import Headers
 
@@ -72,15 +74,24 @@ class BodyDecoder:
         """Refuse a body that is too large or has too many strings (see text_count.py). Returns the body in UTF-8."""
         if len(body) > self._body_bytes_max:
             raise BodyTooLarge(limit_bytes=self._body_bytes_max)
+        try:
+            body = self._counted(body)
+        except BodyNotJson:
+            refuse_encoded(headers)
+            raise
+        await asyncio.sleep(0)  # other requests run before the body is decoded
+        return body
+
+    def _counted(self, body: bytes) -> bytes:
+        """Check the number of strings, and return the body in UTF-8. A body that parses as it is is not copied."""
+        with suppress(*UNREADABLE):
+            self.checks.texts.check(body)
+            return body
         body = in_utf8(body)
         try:
             self.checks.texts.check(body)
         except UNREADABLE as error:
-            refusal = refusal_of(error, body, self._declared.payload_field)
-            if isinstance(refusal, BodyNotJson):
-                refuse_encoded(headers)
-            raise refusal from None
-        await asyncio.sleep(0)  # other requests run before the body is decoded
+            raise refusal_of(error, body, self._declared.payload_field) from None
         return body
 
 

@@ -5,7 +5,6 @@ Those have a byte order mark or are UTF-16, have a null for a field that is left
 decoder has failed, so other requests cost no more.
 """
 
-import json
 import operator
 from decimal import Context, Inexact
 from functools import cache, reduce
@@ -14,7 +13,6 @@ from typing import Any
 import msgspec
 from msgspec import UNSET, Raw, UnsetType
 from msgspec import inspect as types
-from simpul.common.saved_text import NotUnicode, text_of
 
 from simpul_server.api.names import RequestId
 from simpul_server.api.operation import Operation
@@ -22,16 +20,6 @@ from simpul_server.http.codec.body import GOT_A_FRACTION, decode
 from simpul_server.http.codec.text_count import alternatives
 
 _NULL = b"null"
-
-
-def in_utf8(body: bytes) -> bytes:
-    """The body in UTF-8 without a byte order mark. One that is no text stays as it is, and is refused later."""
-    if json.detect_encoding(body) == "utf-8":
-        return body
-    try:
-        return text_of(body).encode()
-    except NotUnicode:
-        return body
 
 
 @cache

@@ -4,6 +4,7 @@ Messages never have a value from the query, because gateways put credentials the
 """
 
 import re
+from contextlib import suppress
 from functools import cached_property
 from typing import Any
 from urllib.parse import parse_qsl
@@ -12,12 +13,11 @@ import msgspec
 
 from simpul_server.api.operation import Operation
 from simpul_server.api.remote_caller import RemoteCaller
-from simpul_server.error_registry import BodyTooLarge, FieldInvalid
-from simpul_server.http.codec.body import UNREADABLE, finder, pause_after
+from simpul_server.error_registry import BodyNotJson, BodyTooLarge, FieldInvalid
+from simpul_server.http.codec.body import UNREADABLE, finder, in_utf8, pause_after
 from simpul_server.http.codec.body_decoder import TypeChecks
 from simpul_server.http.codec.compression import GZIP_BYTES_MIN, long_response
 from simpul_server.http.codec.field_hints import FieldHints
-from simpul_server.http.codec.loose_bodies import in_utf8
 from simpul_server.http.exchange import Exchange, RequestHandler
 from simpul_server.http.problem import HttpResponse
 
@@ -48,7 +48,9 @@ class PostQuery:
         self._dry_run_field = rules.dry_run_field
         self._parameters = _parameters_of(target)
         fields = {name: field for name in self._parameters if (field := rules.hints.field_meant_by(name))}
-        in_body = rules.fields_in(body) if fields else []
+        in_body: list[str] = []
+        with suppress(BodyNotJson):  # the endpoint refuses such a body
+            in_body = rules.fields_in(in_utf8(body)) if fields else []
         # Beside the field itself, a synonym such as `channel` probably means something else.
         self._fields = {name: field for name, field in fields.items() if name == field or field not in in_body}
         self._ignored = set(self._fields.values()).difference(in_body)
@@ -152,7 +154,7 @@ class QueryHandler:
     async def decode(self, exchange: Exchange) -> Any:
         if len(exchange.body) > self._body_bytes_max:
             raise BodyTooLarge(limit_bytes=self._body_bytes_max)
-        query = PostQuery(self._rules, exchange.head.target, in_utf8(exchange.body))
+        query = PostQuery(self._rules, exchange.head.target, exchange.body)
         await pause_after(exchange.body)
         try:
             request = await self._endpoint.decode(exchange)
