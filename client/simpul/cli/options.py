@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import io
 import json
 import math
 import os
-import sys
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -70,8 +68,6 @@ def client(url: str | None) -> Simpul:
     # Other variables that end in KEY are a node's.
     for warning in misspelt_variables(name for name in os.environ if not name.startswith("SIMPUL_TLS_")):
         echo(f"simpul: {warning}", err=True)
-    if sys.platform == "win32" and isinstance(sys.stdout, io.TextIOWrapper):
-        sys.stdout.reconfigure(encoding="utf-8")  # a pipe would get a code page, which lacks most characters
     try:
         return Simpul(url, tls=_trust_in_nodes_ca())
     except ValueError as error:
