@@ -12,7 +12,6 @@ from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
 from simpul.error import SimpulError
-from simpul.transport.environment import environment_reader
 
 if TYPE_CHECKING:
     from simpul.transport.nodes import Nodes
@@ -29,7 +28,6 @@ _DJANGO_ADVICE = (
     'Set TEST_RUNNER = "simpul.django.testing.Runner", or let the test inherit from SimpulMixin of that module. '
     f"With {GUARD}={ALLOWED}, tests may use these nodes."
 )
-_read_guard = environment_reader(GUARD)
 _log = logging.getLogger("simpul")
 
 
@@ -38,7 +36,7 @@ def require_fixture(urls: Sequence[str]) -> None:
 
     Django's tests get only a warning if the project uses neither integration: such projects predate the guard.
     """
-    guard = _read_guard()
+    guard = os.environ.get(GUARD)
     if not guard and (_IS_DJANGO_TEST_COMMAND or _is_django_set_up_for_tests()):
         if _uses_integration():
             guard = _DJANGO
