@@ -58,6 +58,8 @@ test("the key comes from a variable or a file, and is never shown", async (t) =>
     () => new Simpul({ key: "hunter2" }),
     (error) => !error.message.includes("hunter2"),
   );
+  writeFileSync("key.txt", `\ufeff${key}\r\n`, "utf16le");
+  assert.throws(() => clientWith({ SIMPUL_KEY_FILE: "key.txt" }), /key.txt is UTF-16 or binary/);
 });
 
 test("after a proxy's page or a 503, the only address is retried on a new connection", async (t) => {

@@ -110,12 +110,14 @@ export function findCertificateAuthority(given: string | Buffer | undefined): st
 }
 
 function read(path: string, setting: string): string {
+  let text: string;
   try {
-    const bytes = readFileSync(unquote(path).replace(/^~(?=\/)/, homedir()));
-    return bytes.toString(bytes[0] === 0xff ? "utf16le" : "utf8"); // PowerShell writes UTF-16
+    text = readFileSync(unquote(path).replace(/^~(?=\/)/, homedir()), "utf8");
   } catch (error) {
     throw new TypeError(`${setting}: ${path} cannot be read: ${errorSummary(error)}`, { cause: error });
   }
+  if (text.includes("\0")) throw new TypeError(`${setting}: ${path} is UTF-16 or binary. Save it as text in UTF-8`);
+  return text;
 }
 
 /** Files end with a line break, and quotes stay in a variable that comes from `docker run --env-file`. */
