@@ -27,7 +27,7 @@ class Start(NamedTuple):
     cpu_s: float
 
 
-def timed_up(stage: Stage, tree: Path, folder: Path, port: int, nodes: int, **settings: str) -> Start:
+def timed_up(stage: Stage, tree: Path, folder: Path, port: int, nodes: int, *extra: str, **settings: str) -> Start:
     """Runs `simpul up` of a tree until it prints its first line, which is what the fixture waits for."""
     env = {
         "PYTHONPATH": os.pathsep.join((str(tree / "service"), str(tree / "client"))),
@@ -36,7 +36,7 @@ def timed_up(stage: Stage, tree: Path, folder: Path, port: int, nodes: int, **se
         **settings,
     }
     command = (sys.executable, "-P", "-m", "simpul", "up", "--data", str(folder / "data"))
-    options = ("--nodes", str(nodes), "--port", str(port), "--metrics-port", "0")
+    options = ("--nodes", str(nodes), "--port", str(port), "--metrics-port", "0", *extra)
     log = folder / "log"
     with Stage(stage.options) as own, log.open("w") as errors:
         began = time.monotonic()
@@ -54,7 +54,7 @@ def measure(stage: Stage) -> Iterator[str]:
     port = free_ports(3)[0]
 
     def fixture(side: str) -> Start:
-        return timed_up(stage, trees[side], stage.folder(), port, 1, SIMPUL_MOVABLE_TIME="1")
+        return timed_up(stage, trees[side], stage.folder(), port, 1, "--appendfsync=everysec", SIMPUL_MOVABLE_TIME="1")
 
     def second_start(side: str) -> Start:
         return timed_up(stage, trees[side], kept_folders[side], port, 3)

@@ -78,6 +78,23 @@ def test_the_data_and_redis_are_for_their_user_alone(trio: Up) -> None:
     assert password not in up.said
 
 
+def appendfsync_of(up: Up) -> str:
+    with redis.Redis.from_url((up.data / "redis-url").read_text().strip()) as client:
+        return client.config_get("appendfsync")["appendfsync"]
+
+
+def accepted_risks(up: Up) -> list[str]:
+    """Those that it prints, which must be those of its nodes."""
+    printed = re.findall(r"^  (\w+): ", up.said, re.MULTILINE)
+    environment = Path(f"/proc/{up.children()['n1']}/environ").read_text().split("\0")
+    assert f"SIMPUL_ACCEPT_RISKS={','.join(printed)}" in environment
+    return printed
+
+
+def test_own_redis_fsyncs_each_write_and_no_risk_is_accepted(trio: Up) -> None:
+    assert (appendfsync_of(trio), accepted_risks(trio)) == ("always", [])
+
+
 def test_evalsha_prints_a_line_for_a_running_up_that_works_as_pasted(trio: Up) -> None:
     if shutil.which("redis-cli") is None:
         pytest.skip("no redis-cli on this machine (Debian: redis-tools)")
@@ -215,6 +232,7 @@ def test_data_of_a_local_redis_survives_a_restart(
     ups.append(up := Up(tmp_path / "data", "--appendfsync", policy, nodes=1).ready())
     put = call(f"{up.urls[0]}/cache/put", "POST", {"key": "k", "value": {"x": 1}}).json
     assert put["ok"] is True
+    assert (appendfsync_of(up), accepted_risks(up)) == (policy, ["crash"] if policy == "everysec" else [])
     up.end(ending)
     ups.append(again := Up(tmp_path / "data", "--appendfsync", policy, nodes=1).ready())
     got = call(f"{again.urls[0]}/cache/get", "POST", {"key": "k"}).json
@@ -252,6 +270,7 @@ def test_data_of_another_cluster_in_a_given_redis_is_not_taken_over(
 ) -> None:
     ups.append(up := Up(tmp_path / "one", "--redis-url", server.url, nodes=1).ready())
     assert set(up.children()) == {"n1"}
+    assert accepted_risks(up) == ["crash", "eviction", "failover", "flush"]
     assert up.end() == 0
     ups.append(other := Up(tmp_path / "two", "--redis-url", server.url, nodes=1))
     found = wait_until(lambda: re.search(r"simpul (adopt (\w+)) --quarantine-ms N --url (\S+)", other.said), "advice")

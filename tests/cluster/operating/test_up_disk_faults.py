@@ -91,10 +91,22 @@ def test_start_names_the_full_disk_whichever_write_fails(disk: Path) -> None:
             shutil.rmtree(path) if path.is_dir() else path.unlink()
 
 
+def test_publish_to_a_full_disk_is_not_acknowledged_and_the_stop_names_the_disk(disk: Path) -> None:
+    up = Up(disk, nodes=1).ready()
+    try:
+        fill(disk, 100_000)
+        assert call(f"{up.urls[0]}/queue/publish", "POST", {"topic": "t", "data": "x" * 200_000}).status != 200
+        assert up.process.wait(DEADLINE_S) == 1
+    finally:
+        up.end()
+    assert f"the disk of {disk} is full" in up.said
+    assert "lost" not in up.said.partition("stopped: ")[2].splitlines()[0]
+
+
 @pytest.mark.first_cases(1)
 @pytest.mark.parametrize("is_freed", [False, True])
-def test_stop_after_a_full_disk_says_whether_a_publish_was_lost(disk: Path, is_freed: bool) -> None:
-    up = Up(disk, nodes=1).ready()
+def test_stop_after_a_full_disk_says_whether_everysec_lost_a_publish(disk: Path, is_freed: bool) -> None:
+    up = Up(disk, "--appendfsync", "everysec", nodes=1).ready()
     try:
         filler = fill(disk, 100_000)  # so that no background write fails before the publish
         assert call(f"{up.urls[0]}/queue/publish", "POST", {"topic": "t", "data": "x" * 200_000}).status == 200
@@ -109,7 +121,7 @@ def test_stop_after_a_full_disk_says_whether_a_publish_was_lost(disk: Path, is_f
 
 def test_second_stop_signal_warns_and_exits_with_0(tmp_path: Path) -> None:
     """Wrappers such as `timeout` signal both the process and its group."""
-    up = Up(tmp_path, nodes=1).ready()
+    up = Up(tmp_path, "--appendfsync", "everysec", nodes=1).ready()
     for number in (signal.SIGSTOP, signal.SIGINT, signal.SIGTERM, signal.SIGCONT):
         up.process.send_signal(number)
     assert up.process.wait(DEADLINE_S) == 0, up.said

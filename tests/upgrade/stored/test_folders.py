@@ -16,12 +16,12 @@ from simpul_server.raft.disk.writer import Writer
 from simpul_server.runtime import folder_format
 from tests.harness.nodes.releases import LAYOUT_2_BUILD
 from tests.harness.nodes.up_process import Up
-from tests.harness.support import call, free_port, redis_server, require
+from tests.harness.support import call, redis_server, require
 from tests.upgrade.stored_data import StoredData
 
 
 @pytest.mark.slow
-def test_simpul_up_opens_the_folder_of_the_first_release_with_its_flag(tmp_path: Path) -> None:
+def test_simpul_up_opens_the_folder_of_the_first_release(tmp_path: Path) -> None:
     async def store() -> None:
         server = await local_redis.start(tmp_path / "data" / "valkey")
         with redis.Redis.from_url(server.url) as client:
@@ -29,10 +29,8 @@ def test_simpul_up_opens_the_folder_of_the_first_release_with_its_flag(tmp_path:
         await server.stop()
 
     asyncio.run(store())
-    port = free_port()
-    up = Up(tmp_path / "data", "--valkey-port", str(port), nodes=1).ready()
+    up = Up(tmp_path / "data", nodes=1).ready()
     try:
-        assert f"127.0.0.1:{port}" in up.said
         assert call(f"{up.urls[0]}/queues?prefix=plain").json["topics"][0]["ready"] == 3
     finally:
         up.end()
