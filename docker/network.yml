@@ -23,32 +23,23 @@ x-settings: &settings
   SIMPUL_TLS_KEY: /run/secrets/key
   SIMPUL_TLS_NODES_CA: /run/secrets/ca
 
-x-healthcheck: &healthcheck
-  # Images up to 0.6.0 lack this script, and their own health check cannot use TLS.
-  test: |
-    [ -f /opt/simpul/healthcheck.py ] && exec python3 -I -S /opt/simpul/healthcheck.py
-    no_proxy='*' python3 -c "import ssl, urllib.request; urllib.request.urlopen('https://127.0.0.1:$$HTTP_PORT/readyz', timeout=9, context=ssl._create_unverified_context())"
-
 services:
   n1:
     environment:
       <<: *settings
       SELF_URL: https://n1:8001
-    healthcheck: *healthcheck
     ports: !override ["8001:8001"]
     secrets: [cluster-secret, ca, { source: n1-certificate, target: certificate }, { source: n1-key, target: key }]
   n2:
     environment:
       <<: *settings
       SELF_URL: https://n2:8002
-    healthcheck: *healthcheck
     ports: !override ["8002:8002"]
     secrets: [cluster-secret, ca, { source: n2-certificate, target: certificate }, { source: n2-key, target: key }]
   n3:
     environment:
       <<: *settings
       SELF_URL: https://n3:8003
-    healthcheck: *healthcheck
     ports: !override ["8003:8003"]
     secrets: [cluster-secret, ca, { source: n3-certificate, target: certificate }, { source: n3-key, target: key }]
 
