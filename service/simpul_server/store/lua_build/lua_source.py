@@ -1,13 +1,15 @@
-"""Reads a Lua 5.1 source file, however it was saved.
+"""Reads a Lua 5.1 source file.
 
 Only this module knows all forms of Lua's strings and comments. In the text that it returns, each of them ends on the
 line where it begins. So the rest of the build can indent, drop and search whole lines.
 """
 
-import codecs
 import re
 from pathlib import Path
 
+from simpul.common.saved_text import NotUnicode, text_of
+
+from simpul_server.store.lua_build.lua_header import BundleError
 from simpul_server.store.lua_build.lua_text import GAP, KEYWORDS, TEXT_OR_COMMENT
 
 _LINE_BREAK = re.compile(r"\r\n?|\n\r?")
@@ -22,7 +24,7 @@ _ANY_TEXT_OR_COMMENT = re.compile(
 )
 """Also matches a form feed or a vertical tab in code."""
 _MARKS_OF_OTHER_FORMS = ("[[", "[=", "\\\n", "\f", "\v")
-"""In ASCII text without these, all strings and comments are plain already."""
+"""In text without these, all strings and comments are plain already."""
 _REFERENCE = re.compile(
     rf"""(?=[-"'.:0-9A-Z])(?:
         (?P<skipped> {TEXT_OR_COMMENT.pattern} | \.\.+ | (?<!\w)\d+\.(?!\.) )
@@ -36,9 +38,6 @@ _REFERENCE = re.compile(
 )
 """A name that the build may replace, or the dot before a field. It skips what can contain or resemble one."""
 _ESCAPES = str.maketrans({"\\": r"\\", '"': r"\"", "\n": r"\n"})
-_RAW_BYTE = re.compile("[\udc80-\udcff]")
-"""A byte that is not UTF-8, as the error handler `surrogateescape` decodes it."""
-_ESCAPE_OR_RAW_BYTE = re.compile(rf"\\?({_RAW_BYTE.pattern})|\\.")
 _JOINED = "\r"
 """Marks a line break that was taken out of a line. All real line breaks are line feeds by then."""
 
@@ -47,22 +46,22 @@ def read_lua(path: Path) -> str:
     """A source in the form that the build works with. Lines keep their numbers, and each ends with a line feed.
 
     Block comments are removed, each string is quoted and on one line, and a field follows its table directly, as in
-    `KEYS.hold`. Syntax errors stay, so that Redis reports them.
+    `KEYS.hold`. Syntax errors stay, so that Redis reports them. Raises BundleError.
     """
-    text = _decode(path.read_bytes())
-    if not text.isascii() or any(mark in text for mark in _MARKS_OF_OTHER_FORMS):
+    text = _text_with_line_feeds(path)
+    if any(mark in text for mark in _MARKS_OF_OTHER_FORMS):
         text = _ANY_TEXT_OR_COMMENT.sub(_plain_text_or_comment, text)
     text = _REFERENCE.sub(_without_gaps, text)
     if _JOINED in text:
         text = "\n".join(line.replace(_JOINED, "") + "\n" * line.count(_JOINED) for line in text.split("\n"))
-    return text if text.isascii() else _RAW_BYTE.sub("\N{REPLACEMENT CHARACTER}", text)
+    return text
 
 
-def _decode(saved: bytes) -> str:
-    if saved.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        text = saved.decode("utf-16", "replace")
-    else:
-        text = saved.decode("utf-8-sig", "surrogateescape")
+def _text_with_line_feeds(path: Path) -> str:
+    try:
+        text = text_of(path.read_bytes())
+    except NotUnicode as error:
+        raise BundleError(f"{path}: {error}. Save the file as UTF-8") from None
     if "\r" in text:
         text = _LINE_BREAK.sub("\n", text)
     return text if text.endswith("\n") else f"{text}\n"
@@ -81,7 +80,7 @@ def _plain_text_or_comment(found: re.Match[str]) -> str:
         quoted = f'"{found["long"].translate(_ESCAPES)}"'
     else:
         return " "
-    return _with_escaped_bytes(quoted) + _JOINED * line_breaks
+    return quoted + _JOINED * line_breaks
 
 
 def _without_gaps(found: re.Match[str]) -> str:
@@ -95,12 +94,3 @@ def _without_gaps(found: re.Match[str]) -> str:
         plain = f"{found['name']}.{found['field']}" if found["field"] else found["name"]
         plain += " " if found["before_operator"] else ""
     return plain + _JOINED * (found[0].count("\n") + found[0].count(_JOINED))
-
-
-def _with_escaped_bytes(quoted: str) -> str:
-    """Writes bytes that are not UTF-8 as escapes, because built scripts are text."""
-
-    def escaped(found: re.Match[str]) -> str:
-        return f"\\{found[1].encode(errors='surrogateescape')[0]}" if found[1] else found[0]
-
-    return quoted if quoted.isascii() else _ESCAPE_OR_RAW_BYTE.sub(escaped, quoted)

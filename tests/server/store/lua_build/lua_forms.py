@@ -266,5 +266,4 @@ ENCODINGS: dict[str, Callable[[str], bytes]] = {
     "CR": lambda text: text.replace("\n", "\r").encode(),
     "no final line break": lambda text: text.rstrip("\n").encode(),
     "trailing spaces": lambda text: re.sub(r"(?<!\\)\n", " \t\n", text).encode(),
-    "Windows-1252": lambda text: text.encode("cp1252", "replace"),
 }

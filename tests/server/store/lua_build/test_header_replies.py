@@ -1,11 +1,13 @@
 """A reader of a script's header learns its success and its usual refusal, also if a module declares them."""
 
 from functools import cache
+from pathlib import Path
 
 import pytest
 
 from simpul_server.store.lua_build import bundle
-from simpul_server.store.lua_build.lua_header import MODULE_REPLY, replies_of, split_header
+from simpul_server.store.lua_build.lua_header import MODULE_REPLY, header_and_body, replies_of
+from simpul_server.store.lua_build.lua_source import read_lua
 from tests.harness.support import ROOT
 
 LUA = ROOT / "lua"
@@ -23,10 +25,14 @@ NEVER_REFUSE = {"queue.consume", "queue.publish_each", "queue.undeliver"}
 """These scripts get refusals from their modules, but skip the item instead of returning the refusal."""
 
 
+def header_of(path: Path) -> list[str]:
+    return header_and_body(read_lua(path))[0]
+
+
 @cache
 def header_lines():
     return {
-        f"{path.relative_to(LUA).parts[0]}.{path.stem}": [line.strip() for line in split_header(path)[0]]
+        f"{path.relative_to(LUA).parts[0]}.{path.stem}": [line.strip() for line in header_of(path)]
         for path in bundle.script_files(LUA)
     }
 
@@ -64,7 +70,7 @@ def test_reply_from_a_module_is_in_the_contract_and_declared_by_that_module():
         for found in filter(None, map(MODULE_REPLY.match, lines)):
             code, module = found["code"], found["module"]
             assert code in contract_codes(name), f"{name} never replies {code}: remove the line from its header"
-            declared = {line.split()[0].rstrip(":") for line in split_header(LUA / f"{module}.lua")[0] if line}
+            declared = {line.split()[0].rstrip(":") for line in header_of(LUA / f"{module}.lua") if line}
             assert code in declared, f"{name}: {module} does not declare {code}: name the module that does"
 
 

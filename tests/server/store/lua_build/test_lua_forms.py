@@ -84,6 +84,14 @@ def test_byte_order_mark_does_not_change_the_built_script(root: Path, encoding: 
     assert built(root, *(text.encode(encoding) for text in sources_of(form))) == built_form(root, form)
 
 
+def test_source_in_a_code_page_is_refused_with_its_file_and_line(root: Path) -> None:
+    script, module = sources_of(Form("return 'é'", "-- é"))
+    with pytest.raises(BundleError, match=r"act.lua: line \d+ is not UTF-8 \(byte 0xE9\)"):
+        built(root, script.encode("cp1252"), module.encode())
+    with pytest.raises(BundleError, match=r"more.lua: line 5 is not UTF-8"):
+        built(root, script.encode(), module.encode("cp1252"))
+
+
 @pytest.mark.parametrize(
     "line",
     ["local More=require'lib.more'", "\tlocal More = require [[lib.more]]; --[[ a ]]", "--[[ a\n]] " + REQUIRE],
