@@ -5,10 +5,11 @@ from collections.abc import Mapping
 from typing import Any
 
 import click
+from simpul.common.output.wording import counted
 
 from simpul_server.cli.common import Failure, OperatorCommand, json_option, note
 from simpul_server.cli.node_requests import TIMEOUT_S, Node, from_each, in_container, node_option, urls_by_name
-from simpul_server.cli.table import counted, lasting, titled_table
+from simpul_server.cli.table import lasting, titled_table
 from simpul_server.limits import AUDIT_DEFAULT, AUDIT_MAX
 
 _AUDIT_TIMEOUT_S = 75.0

@@ -9,10 +9,10 @@ from typing import IO, TYPE_CHECKING, Any
 
 import click
 import msgspec
+from simpul.common.output.wording import counted
 
 from simpul_server.cli.common import Failure, OperatorGroup, note
 from simpul_server.cli.node_requests import Node, Refusal, node_option
-from simpul_server.cli.table import counted
 
 if TYPE_CHECKING:
     from simpul_server.access.export import ClusterExport

@@ -1,10 +1,10 @@
 """Formats tables, times and durations for people."""
 
 from collections.abc import Iterable, Sequence
-from datetime import UTC, datetime
 
 import click
 from simpul.common.output.terminal_text import escaped
+from simpul.common.output.wording import in_utc
 
 
 def table(rows: Iterable[Sequence[str]]) -> list[str]:
@@ -28,7 +28,7 @@ def titled_table(rows: Iterable[Sequence[str]]) -> list[str]:
 
 def when(at_ms: int) -> str:
     """A wall-clock time, given in ms since 1970."""
-    return f"{datetime.fromtimestamp(at_ms / 1000, UTC):%Y-%m-%d %H:%M:%S} UTC"
+    return in_utc(at_ms / 1000)
 
 
 def lasting(ms: int) -> str:

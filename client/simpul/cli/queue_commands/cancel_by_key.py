@@ -13,7 +13,8 @@ import msgspec
 from simpul.blocking.topic import Topic
 from simpul.cli.output import echo
 from simpul.cli.queue_commands.queue_hints import PrintedHints
-from simpul.cli.queue_commands.queue_options import check_topic_name, counted
+from simpul.cli.queue_commands.queue_options import check_topic_name
+from simpul.common.output.wording import counted
 from simpul.errors import FieldInvalid, MessageUnknown, ScopeMissing, SubscriptionUnknown
 from simpul.queue.search import searching
 from simpul.queue.topic_admin import Found, cancel_state

@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from simpul.cli.output import compact, echo
-from simpul.cli.queue_commands.queue_options import in_utc, status_for_hint
+from simpul.cli.queue_commands.queue_options import status_for_hint
+from simpul.common.output.wording import in_utc
 from simpul.error import SimpulError
 
 if TYPE_CHECKING:

@@ -14,8 +14,9 @@ from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import as_line, compact, echo, one_line
 from simpul.cli.queue_commands.job_waits import describe_wait, explain_kick, ids_to_explain
 from simpul.cli.queue_commands.queue_dead_letters import explain_unmatched_ids, print_count
-from simpul.cli.queue_commands.queue_options import check_topic_name, in_utc, subscription_option, topic_of
+from simpul.cli.queue_commands.queue_options import check_topic_name, subscription_option, topic_of
 from simpul.common.arguments.spelling import is_typo_of
+from simpul.common.output.wording import in_utc
 from simpul.error import SimpulError
 from simpul.queue.cron import step_warning
 
