@@ -1,5 +1,6 @@
 """The Helm chart passes `helm lint`, and what it renders is valid and agrees with the kustomize files."""
 
+import json
 import re
 
 import pytest
@@ -13,7 +14,7 @@ from tests.harness.support import ROOT
 pytestmark = HELM_MARKS
 
 
-GROUP = f"{OWN_SECRETS},redis.failover=simpul,backup.claim=backups"
+GROUP = f"{OWN_SECRETS},backup.claim=backups"
 OWN_REDIS = f"{OWN_SECRETS},redis.urlSecret=own-redis,backup.claim=backups"
 PLACEMENT = (
     f"{OWN_SECRETS},imagePullSecrets[0].name=login,tolerations[0].key=dedicated,nodeSelector.disk=ssd,"
@@ -50,15 +51,17 @@ def test_rendered_chart_is_valid_and_restricted(values: str) -> None:
         ("nodes.resources.request.cpu=1", "request"),
         ("redis.settings.replicaof=other", "replicaof"),
         ("redis.failover=raft", "failover"),
-        ("redis.failover=simpul,small=true", "small=true"),
-        ("redis.failover=simpul,redis.urlSecret=own", "redis.urlSecret"),
-        ("redis.failover=simpul,redis.settings.replica-announce-ip=other", "replica-announce-ip"),
-        ("redis.failover=simpul,nodes.settings.SIMPUL_DURABILITY=primary", "SIMPUL_DURABILITY"),
-        ("redis.failover=simpul,nodes.settings.SIMPUL_DURABILITY= primary\n", "SIMPUL_DURABILITY"),
-        ("redis.failover=simpul,nodes.settings.SIMPUL_DURABILITY='primary'", "SIMPUL_DURABILITY"),
-        ('redis.failover=simpul,nodes.settings.SIMPUL_DURABILITY=" Primary"', "SIMPUL_DURABILITY"),
+        ("redis.failover=sentinel", "docker/helm/stop-in-sync shop-simpul simpul:local"),
+        ("redis.settings.appendonly=no", "add `crash` to nodes.settings.SIMPUL_ACCEPT_RISKS"),
+        ("small=true,redis.settings.maxmemory-policy=allkeys-lru", "add `eviction`"),
+        ("nodes.extraEnv[0].name=SIMPUL_ACCEPT_RISKS", "to nodes.settings"),
+        ("redis.settings.replica-announce-ip=other", "replica-announce-ip"),
+        ("nodes.settings.SIMPUL_DURABILITY=primary", "SIMPUL_DURABILITY"),
+        ("nodes.settings.SIMPUL_DURABILITY= primary\n", "SIMPUL_DURABILITY"),
+        ("nodes.settings.SIMPUL_DURABILITY='primary'", "SIMPUL_DURABILITY"),
+        ('nodes.settings.SIMPUL_DURABILITY=" Primary"', "SIMPUL_DURABILITY"),
         (
-            "redis.failover=simpul,nodes.extraEnv[0].name=SIMPUL_DURABILITY,nodes.extraEnv[0].value=Primary",
+            "nodes.extraEnv[0].name=SIMPUL_DURABILITY,nodes.extraEnv[0].value=Primary",
             "SIMPUL_DURABILITY",
         ),
         ("nodes.settings.PEERS=other", "PEERS"),
@@ -121,13 +124,42 @@ def test_own_secrets_and_redis_replace_those_of_the_chart() -> None:
     assert not [name for name in render(OWN_REDIS) if name.startswith("Secret/") or "redis" in name]
 
 
-def test_missing_failover_value_means_sentinel() -> None:
-    assert render(f"{OWN_SECRETS},redis.failover=null") == render(f"{OWN_SECRETS},redis.failover=sentinel")
+@pytest.mark.parametrize(
+    ("values", "appendfsync", "risks"),
+    [
+        ("small=false", "always", None),
+        ("small=true", "always", None),
+        ("redis.image=pinned:1", "always", None),
+        ("redis.settings.appendfsync=everysec", "everysec", "crash"),
+        ("small=true,redis.settings.appendfsync=no,nodes.settings.SIMPUL_ACCEPT_RISKS=flush", "no", "flush,crash"),
+        (
+            "redis.settings.maxmemory-policy=volatile-lru,nodes.settings.SIMPUL_ACCEPT_RISKS=Eviction",
+            "always",
+            "eviction",
+        ),
+    ],
+)
+def test_redis_fsyncs_always_unless_the_nodes_accept_a_crash(values: str, appendfsync: str, risks: str | None) -> None:
+    manifests = render(f"{OWN_SECRETS},{values}")
+    (container,) = pods(manifests)["StatefulSet/shop-simpul-redis"]["spec"]["containers"]
+    (settings,) = (variable["value"] for variable in container["env"] if variable["name"] == "REDIS_SETTINGS")
+    assert json.loads(settings)["appendfsync"] == appendfsync
+    assert manifests["ConfigMap/shop-simpul"]["data"].get("SIMPUL_ACCEPT_RISKS") == risks
 
 
-def test_group_has_no_sentinel_and_nothing_but_readiness_depends_on_a_role() -> None:
+def test_own_redis_has_only_the_risks_of_the_nodes_settings() -> None:
+    values = rf"{OWN_REDIS},redis.settings.appendfsync=everysec,nodes.settings.SIMPUL_ACCEPT_RISKS=failover\,flush"
+    assert render(values)["ConfigMap/shop-simpul"]["data"]["SIMPUL_ACCEPT_RISKS"] == "failover,flush"
+
+
+@pytest.mark.parametrize("form", ["small=true", "redis.urlSecret=own"])
+def test_stored_values_of_sentinel_change_nothing_in_a_release_without_it(form: str) -> None:
+    stored = "redis.failover=sentinel,redis.sentinelResources.limits.memory=256Mi"
+    assert render(f"{OWN_SECRETS},{form},{stored}") == render(f"{OWN_SECRETS},{form}")
+
+
+def test_nothing_in_a_group_but_readiness_depends_on_a_role() -> None:
     manifests = render(GROUP)
-    assert "26379" not in str([manifest for manifest in manifests.values() if manifest["kind"] != "ConfigMap"])
     servers = manifests["StatefulSet/shop-simpul-redis"]["spec"]
     (container,) = servers["template"]["spec"]["containers"]
     assert not {"livenessProbe", "startupProbe", "lifecycle"} & set(container)

@@ -55,7 +55,7 @@ def test_labels_reach_every_object_but_no_selector_or_claim(platform: dict[str, 
 
 def test_every_port_of_a_service_declares_tls(platform: dict[str, Any]) -> None:
     ports = [port for found in platform.values() if found["kind"] == "Service" for port in found["spec"]["ports"]]
-    expected = {("http", "https"), ("nodes", "tls"), ("redis", "tls"), ("sentinel", "tls")}
+    expected = {("http", "https"), ("nodes", "tls"), ("redis", "tls")}
     assert {(port["name"], port["appProtocol"]) for port in ports} == expected
 
 

@@ -13,7 +13,7 @@ pytestmark = HELM_MARKS
 
 def why_unready(server: GroupMember) -> str:
     """Runs the probe without its first part, which loads renewed certificates."""
-    probe = render(f"{OWN_SECRETS},redis.failover=simpul")["ConfigMap/shop-simpul-redis"]["data"]["redis-ready"]
+    probe = render(OWN_SECRETS)["ConfigMap/shop-simpul-redis"]["data"]["redis-ready"]
     cli = f"{Path(server.binary).with_name('redis-cli')} -p {server.port}"
     script = probe[probe.index("replication=") :].replace("/scripts/redis-cli", cli)
     done = subprocess.run(["sh", "-ec", script], capture_output=True, text=True, check=False)

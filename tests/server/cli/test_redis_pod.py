@@ -1,122 +1,67 @@
-"""The decisions of a Redis pod of the Helm chart. tests/containers/chart_pods.py runs real pods."""
+"""The start of a Redis pod of the Helm chart. tests/containers/chart_pods.py runs real pods."""
 
+from collections.abc import Callable
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from simpul_server.cli.host import redis_pod
-from simpul_server.cli.host.redis_setup import KEEP_SCRIPT, conf_text
-from simpul_server.cli.host.start_redis import Info
+from simpul_server.cli.host.redis_setup import KEEP_SCRIPT
 
-PRIMARY = {"role": "master", "loading": "0", "db0": "keys=1"}
-REPLICA = PRIMARY | {"role": "slave"}
-EMPTY_REPLICA = {"role": "slave", "loading": "0"}
+ENVIRONMENT = {"POD_NAME": "b", "REDIS_PASSWORD": "new", "REDIS_SETTINGS": '{"maxmemory": "1gb", "hz": 20}'}
 
-
-ENVIRONMENT = {
-    "REDIS_HOSTS": "a,b,c",
-    "POD_NAME": "b",
-    "REDIS_PASSWORD": "new",
-    "REDIS_SETTINGS": '{"maxmemory": "1gb", "hz": 20}',
-}
+Start = Callable[[str, str], list[str]]
 
 
 @pytest.fixture
-def pod(monkeypatch: pytest.MonkeyPatch) -> redis_pod.Pod:
+def start(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Start:
+    """Runs a command of the program with these REDIS_HOSTS, and returns what its process would become."""
+    commands: list[list[str]] = []
     monkeypatch.setattr(redis_pod.shutil, "which", lambda name: f"/usr/bin/{name}")
-    return redis_pod.pod_of(ENVIRONMENT)
-
-
-class ScriptedPeers:
-    """Each vote of the sentinels is given once, so a decision that comes too early leaves some over."""
-
-    def __init__(self, votes: list[str | None], servers: dict[str, Info]) -> None:
-        self.votes, self._servers = list(votes), servers
-
-    def elected_primary(self) -> str | None:
-        return self.votes.pop(0)
-
-    def poll_servers(self) -> dict[str, Info]:
-        return self._servers
-
-
-@pytest.mark.parametrize(
-    ("conf", "has_data", "votes", "servers", "primary"),
-    [
-        pytest.param("", False, [None, "c:1"], {}, "c:1", id="an emptied replica waits for a majority"),
-        pytest.param("", False, ["b:1", "b:1", "c:1"], {"c:1": REPLICA}, "c:1", id="an emptied primary is replaced"),
-        pytest.param("hz 10", False, ["b:1", "c:1"], {}, "c:1", id="silence never starts an empty primary"),
-        pytest.param("", False, ["b:1"], {"c:1": EMPTY_REPLICA}, None, id="the first start"),
-        pytest.param("hz 10", True, ["c:1"], {"c:1": PRIMARY}, "c:1", id="a primary has handed over"),
-        pytest.param("replicaof a 1", True, ["c:1"], {"c:1": PRIMARY}, "c:1", id="a replica has missed a failover"),
-        pytest.param("replicaof a 1", True, [], {}, "a:1", id="a replica keeps its role"),
-        pytest.param("replicaof b 1", True, [], {}, None, id="a primary has the snapshot of its replica's volume"),
-        pytest.param("hz 10", True, [], {"c:1": REPLICA}, None, id="a primary with data is left to the start script"),
-    ],
-)
-def test_role_at_the_start_of_a_pod(
-    monkeypatch: pytest.MonkeyPatch,
-    *,
-    conf: str,
-    has_data: bool,
-    votes: list[str | None],
-    servers: dict[str, Info],
-    primary: str | None,
-) -> None:
-    monkeypatch.setattr(redis_pod, "POLL_EVERY_S", 0)
-    peers: Any = ScriptedPeers(votes, servers)
-    assert redis_pod.choose_primary("b:1", peers, conf, has_data=has_data) == primary
-    assert not peers.votes
-
-
-def test_redis_has_the_settings_of_simpul_init_with_the_charts_values_and_its_role(pod: redis_pod.Pod) -> None:
-    changes = {"bind": "0.0.0.0", "maxmemory": "1gb", "hz": "20", "replicaof": "c 6379"}  # noqa: S104
-    expected = conf_text(pod.setup.redis_settings(pod.server) | changes)
-    assert sorted(pod.redis_conf("c:6379").splitlines()) == sorted(expected.splitlines())
-    assert "replicaof" not in pod.redis_conf(None)
-
-
-def test_rewritten_sentinel_keeps_its_epochs_and_primary_but_no_old_id_or_setting(pod: redis_pod.Pod) -> None:
-    state = ["config-epoch simpul 4", "leader-epoch simpul 5", "current-epoch 5", "monitor simpul c 6379 2"]
-    previous = "".join(f"sentinel {line}\n" for line in [*state, "myid 123", "auth-pass simpul old"])
-    primary = redis_pod.saved_address(previous, "sentinel monitor simpul")
-    assert primary
-    lines = pod.sentinel_conf(primary, previous).splitlines()
-    assert {f"sentinel {line}" for line in [*state, "known-replica simpul a 6379"]} <= set(lines)
-    assert [line for line in lines if "auth-pass" in line] == ["sentinel auth-pass simpul new"]
-    assert [line for line in lines if "myid" in line] == [f"sentinel myid {redis_pod.sentinel_id(pod.sentinel)}"]
-
-
-@pytest.fixture
-def group_pod(pod: redis_pod.Pod, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> redis_pod.Pod:
-    """It shares its volume with `pod`."""
     monkeypatch.setattr(redis_pod.volume_lock, "lock_for_server", lambda _: None)
-    created = redis_pod.pod_of(ENVIRONMENT, is_group=True)
-    created.folder = pod.folder = tmp_path
-    return created
-
-
-def test_group_server_starts_unassigned_and_its_volume_then_refuses_sentinel(
-    pod: redis_pod.Pod, group_pod: redis_pod.Pod, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    commands = []
     monkeypatch.setattr(redis_pod.os, "execv", lambda _, command: commands.append(command))
-    (pod.folder / "redis.conf").write_text("replicaof a 6379\n")
-    (pod.folder / "sentinel.conf").write_text("sentinel monitor simpul a 6379 2\n")
-    redis_pod.run_group_server(group_pod)
-    (conf,) = pod.folder.iterdir()
-    launcher = ["/bin/sh", str(KEEP_SCRIPT), str(pod.folder)]
-    assert commands == [[*launcher, "/usr/bin/redis-server", str(conf), "--replicaof", "127.0.0.1", "0"]]
-    assert {"replica-announce-ip b", "hz 20", "client-output-buffer-limit replica 341mb 0 0"} <= set(
-        conf.read_text().splitlines()
-    )
+
+    def run(command: str, hosts: str) -> list[str]:
+        pod = redis_pod.pod_of(ENVIRONMENT | {"REDIS_HOSTS": hosts})
+        pod.folder = tmp_path
+        redis_pod.COMMANDS[command](pod)
+        return commands.pop()
+
+    return run
+
+
+def test_group_server_starts_unassigned_with_the_charts_values(start: Start, tmp_path: Path) -> None:
+    conf = tmp_path / "group.conf"
+    launcher = ["/bin/sh", str(KEEP_SCRIPT), str(tmp_path)]
+    expected = [*launcher, "/usr/bin/redis-server", str(conf), "--replicaof", "127.0.0.1", "0"]
+    assert start("group-server", "a,b,c") == expected
+    lines = {"appendfsync always", "requirepass new", "replica-announce-ip b", "hz 20", "maxmemory 1gb"}
+    assert lines <= set(conf.read_text().splitlines())
+    assert "replicaof" not in conf.read_text()
+
+
+def test_single_server_fsyncs_and_writes_without_a_replica(start: Start, tmp_path: Path) -> None:
+    conf = tmp_path / "redis.conf"
+    assert start("server", "b") == ["/usr/bin/redis-server", str(conf)]
+    assert {"appendfsync always", "requirepass new", "min-replicas-to-write 0"} <= set(conf.read_text().splitlines())
+
+
+def test_single_server_refuses_the_volume_of_a_group(start: Start) -> None:
+    start("group-server", "a,b,c")
     with pytest.raises(SystemExit, match="of a replication group"):
-        redis_pod.claim_volume(pod)
+        start("server", "b")
 
 
-def test_no_server_starts_on_a_volume_with_an_unfinished_restore(pod: redis_pod.Pod, group_pod: redis_pod.Pod) -> None:
-    (pod.folder / "restore-unfinished").touch()
-    for each_form in (pod, group_pod):
-        with pytest.raises(SystemExit, match="has not finished"):
-            redis_pod.claim_volume(each_form)
+def test_chart_with_sentinel_cannot_start_three_primaries(start: Start, tmp_path: Path) -> None:
+    with pytest.raises(SystemExit, match="move-from-sentinel-to-a-group"):
+        start("server", "a,b,c")
+    assert not list(tmp_path.iterdir())
+
+
+@pytest.mark.parametrize(("command", "hosts"), [("server", "b"), ("group-server", "a,b,c")])
+def test_no_server_starts_on_a_volume_with_an_unfinished_restore(
+    start: Start, tmp_path: Path, command: str, hosts: str
+) -> None:
+    (tmp_path / "restore-unfinished").touch()
+    with pytest.raises(SystemExit, match="has not finished"):
+        start(command, hosts)

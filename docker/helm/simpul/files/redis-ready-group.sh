@@ -1,3 +1,7 @@
+
+# Rollouts and drains wait for the probe, so it passes only if the server is in sync.
+replication=$(/scripts/redis-cli -e info replication | tr -d '\r' | tr '\n' ' ')
+
 # A replica that is cut off still has the last list below.
 case "$replication" in
     *master_link_status:up* | *role:master*state=online*) ;;

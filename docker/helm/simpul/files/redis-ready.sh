@@ -1,5 +1,5 @@
 #!/bin/sh
-# The readiness probe of a Redis server. Rollouts and drains wait for it, so it passes only if the server is in sync.
+# The readiness probe of a Redis server. In a group, redis-ready-group.sh continues it.
 set -e
 
 # Redis does not notice a renewed certificate, and this is the only program that runs beside it regularly.
@@ -9,4 +9,4 @@ if [ "$certificates" != "$(cat /tmp/loaded.pem 2> /dev/null)" ]; then
     echo "$certificates" > /tmp/loaded.pem
 fi
 
-replication=$(/scripts/redis-cli -e info replication | tr -d '\r' | tr '\n' ' ')
+/scripts/redis-cli -e ping > /dev/null

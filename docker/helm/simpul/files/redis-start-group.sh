@@ -1,7 +1,10 @@
 #!/bin/sh
-# Starts a server of a replication group. An earlier image would start it as a primary, which could empty the others.
-if ! python3 -c 'import simpul_server.cli.host.volume_marks'; then
-    echo "redis.failover=simpul needs an image of Simpul 0.18.0 or later. Change redis.image or image.tag" >&2
-    exit 1
+# Starts a server of a replication group.
+set -e
+
+# This test is in the chart, so that it also holds with a pinned image that has no converter.
+if [ -e /data/sentinel.conf ]; then
+    echo "Sentinel has managed this volume. Starting the converter, which an older redis.image does not have"
+    python3 -m simpul_server.migrations.pods
 fi
 exec python3 -m simpul_server.cli.host.redis_pod group-server

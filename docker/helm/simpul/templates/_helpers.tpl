@@ -20,7 +20,7 @@
 {{- define "simpul.isIPv6" }}{{ if eq (toString .Values.ipFamily | lower) "ipv6" }}true{{ end }}{{ end }}
 
 {{/* Not empty if the chart's Redis servers are a replication group, which the nodes fail over. */}}
-{{- define "simpul.isGroup" }}{{ if eq (toString .Values.redis.failover) "simpul" }}true{{ end }}{{ end }}
+{{- define "simpul.isGroup" }}{{ if not (or .Values.small .Values.redis.urlSecret) }}true{{ end }}{{ end }}
 
 {{/* The number of voters, and of Redis servers. */}}
 {{- define "simpul.replicas" }}{{ ternary 1 3 .Values.small }}{{ end }}
@@ -72,7 +72,7 @@
 {{- if and (contains (printf "%s-0." $name) $certificate) (not (contains (printf "%s-1." $name) $certificate)) }}true{{ end -}}
 {{- end }}
 
-{{/* Without the namespace, a name takes one DNS query. Sentinel blocks while it resolves one. */}}
+{{/* Without the namespace, a name takes one DNS query. */}}
 {{- define "simpul.redisHosts" -}}
 {{- range $number := until (include "simpul.replicas" . | int) -}}
 {{- if $number }},{{ end }}{{ include "simpul.name" $ }}-redis-{{ $number }}

@@ -15,11 +15,13 @@
 {{- $refusal := "The chart sets %s itself. Remove it from %s; values.yaml has hosts, ipFamily, tls, existingSecret and redis.urlSecret" }}
 {{- range .Values.nodes.extraEnv }}
 {{- if has .name $reserved }}{{ fail (printf $refusal .name "nodes.extraEnv") }}{{ end }}
+{{- if eq .name "SIMPUL_ACCEPT_RISKS" }}{{ fail "Move SIMPUL_ACCEPT_RISKS from nodes.extraEnv to nodes.settings, where the chart can add to it" }}{{ end }}
 {{- end }}
 {{- range $name, $value := .Values.nodes.settings }}
 {{- if has $name $reserved }}{{ fail (printf $refusal $name "nodes.settings") }}{{ end }}
 {{- $_ := set $settings $name (include "simpul.text" $value) }}
 {{- end }}
+{{- with include "simpul.acceptedRisks" . }}{{ $_ := set $settings "SIMPUL_ACCEPT_RISKS" . }}{{ end }}
 {{- toYaml $settings }}
 {{- end }}
 
@@ -52,10 +54,8 @@
 - name: REDIS_URL
   {{- if .Values.small }}
   value: rediss://:$(REDIS_PASSWORD)@{{ $hosts }}:6379/0?ssl_ca_certs=/tls/ca.crt
-  {{- else if include "simpul.isGroup" . }}
-  value: rediss+group://:$(REDIS_PASSWORD)@{{ replace "," ":6379," $hosts }}:6379?ssl_ca_certs=/tls/ca.crt
   {{- else }}
-  value: rediss+sentinel://:$(REDIS_PASSWORD)@{{ $hosts }}/simpul?sentinel_password=$(REDIS_PASSWORD)&ssl_ca_certs=/tls/ca.crt
+  value: rediss+group://:$(REDIS_PASSWORD)@{{ replace "," ":6379," $hosts }}:6379?ssl_ca_certs=/tls/ca.crt
   {{- end }}
 {{- end }}
 {{- end }}

@@ -44,9 +44,6 @@ spec:
               app: {{ $name }}-redis
       ports:
         - port: 6379
-        {{- if not (include "simpul.isGroup" .) }}
-        - port: 26379
-        {{- end }}
     {{- if (.Values.backup).claim }}
     - from:
         - podSelector:

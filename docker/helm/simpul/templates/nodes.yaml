@@ -22,9 +22,8 @@
 {{- else if and (eq $installedRedis "own") (eq $redis "chart") }}
 {{- fail "This release keeps its jobs in a Redis of your own, and the chart's Redis would start without them. Set redis.urlSecret again, or keep the release's values with --reset-then-reuse-values" }}
 {{- end }}
-{{- include "simpul.checkFailover" (dict "root" . "voters" $installed) }}
+{{- include "simpul.checkRedis" . }}
 {{- $annotations := dict "simpul-small" .Values.small "simpul-redis" $redis }}
-{{- if include "simpul.isGroup" . }}{{ $_ := set $annotations "simpul-failover" "simpul" }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
 metadata:

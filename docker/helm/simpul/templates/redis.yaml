@@ -1,50 +1,8 @@
-{{- define "simpul.redisContainer" -}}
-image: {{ .Values.redis.image | default (include "simpul.image" .) | quote }}
-imagePullPolicy: {{ .Values.image.pullPolicy }}
-# So that `kubectl describe pod` shows why a start failed, as with an image that has no Redis.
-terminationMessagePolicy: FallbackToLogsOnError
-env:
-  - name: POD_NAME
-    valueFrom:
-      fieldRef:
-        fieldPath: metadata.name
-  - name: REDIS_HOSTS
-    value: {{ include "simpul.redisHosts" . }}
-  {{- if include "simpul.isGroup" . }}
-  # For the scripts in docker/helm.
-  - name: REDIS_FAILOVER
-    value: simpul
-  {{- end }}
-  - name: REDIS_SETTINGS
-    value: {{ merge (dict "maxmemory" .Values.redis.maxmemory) .Values.redis.settings | toJson | quote }}
-  {{- if include "simpul.isIPv6" . }}
-  # The probes and the handover use 127.0.0.1, which every pod has.
-  - name: REDIS_BIND
-    value: "0.0.0.0 ::"
-  {{- end }}
-  {{- include "simpul.redisPasswordVariable" . | nindent 2 }}
-{{ include "simpul.containerSecurity" . }}
-volumeMounts:
-  - name: data
-    mountPath: /data
-  - name: tmp
-    mountPath: /tmp
-  - name: tls
-    mountPath: /tls
-    readOnly: true
-  - name: scripts
-    mountPath: /scripts
-    readOnly: true
-{{- end }}
-
 {{- if not .Values.redis.urlSecret }}
 {{- $name := printf "%s-redis" (include "simpul.name" .) }}
 {{- $selector := dict "app" $name }}
-{{- $program := "python3 -m simpul_server.cli.host.redis_pod" }}
 {{- $isGroup := include "simpul.isGroup" . }}
-{{- $start := ternary (printf "%s server" $program) "/scripts/redis-start" (empty $isGroup) }}
-{{- $ports := ternary (dict "redis" 6379 "sentinel" 26379) (dict "redis" 6379) (empty $isGroup) }}
-{{- $readyEnding := ternary "files/redis-ready-sentinel.sh" "files/redis-ready-group.sh" (empty $isGroup) }}
+{{- $start := ternary "python3 -m simpul_server.cli.host.redis_pod server" "/scripts/redis-start" (empty $isGroup) }}
 {{- if hasKey .Values.redis.settings "maxmemory" }}{{ fail "Set redis.maxmemory instead of redis.settings.maxmemory" }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
@@ -53,13 +11,13 @@ metadata:
   {{- include "simpul.metadata" (dict "root" .) | nindent 2 }}
 data:
   redis-cli: | {{- .Files.Get "files/redis-cli.sh" | trim | nindent 4 }}
-  redis-ready: | {{- print (.Files.Get "files/redis-ready.sh") (.Files.Get $readyEnding) | trim | nindent 4 }}
   {{- if $isGroup }}
+  redis-ready: | {{- print (.Files.Get "files/redis-ready.sh") (.Files.Get "files/redis-ready-group.sh") | trim | nindent 4 }}
   redis-start: | {{- .Files.Get "files/redis-start-group.sh" | trim | nindent 4 }}
   {{- else }}
-  redis-seen: | {{- .Files.Get "files/redis-seen.sh" | trim | nindent 4 }}
+  redis-ready: | {{- .Files.Get "files/redis-ready.sh" | trim | nindent 4 }}
   {{- end }}
-{{- include "simpul.members" (dict "root" . "name" $name "selector" $selector "ports" $ports) }}
+{{- include "simpul.members" (dict "root" . "name" $name "selector" $selector "ports" (dict "redis" 6379)) }}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -77,7 +35,7 @@ spec:
     metadata: {{- include "simpul.podMetadata" (dict "root" . "labels" $selector) | nindent 6 }}
     spec:
       {{- include "simpul.pod" (dict "root" . "spread" $selector) | nindent 6 }}
-      # The handover, and the time for Redis to write its files.
+      # Time for Redis to write its files.
       terminationGracePeriodSeconds: 60
       # As process 1, the start script would ignore SIGTERM while it waits.
       shareProcessNamespace: true
@@ -88,7 +46,42 @@ spec:
           {{- else }}
           command: {{ splitList " " $start | toJson }}
           {{- end }}
-          {{- include "simpul.redisContainer" . | nindent 10 }}
+          image: {{ .Values.redis.image | default (include "simpul.image" .) | quote }}
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          # So that `kubectl describe pod` shows why a start failed, as with an image that has no Redis.
+          terminationMessagePolicy: FallbackToLogsOnError
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: REDIS_HOSTS
+              value: {{ include "simpul.redisHosts" . }}
+            {{- if $isGroup }}
+            # For the scripts in docker/helm.
+            - name: REDIS_FAILOVER
+              value: simpul
+            {{- end }}
+            - name: REDIS_SETTINGS
+              value: {{ merge (dict "maxmemory" .Values.redis.maxmemory "appendfsync" (include "simpul.appendfsync" .)) .Values.redis.settings | toJson | quote }}
+            {{- if include "simpul.isIPv6" . }}
+            # The probe uses 127.0.0.1, which every pod has.
+            - name: REDIS_BIND
+              value: "0.0.0.0 ::"
+            {{- end }}
+            {{- include "simpul.redisPasswordVariable" . | nindent 12 }}
+          {{- include "simpul.containerSecurity" . | nindent 10 }}
+          volumeMounts:
+            - name: data
+              mountPath: /data
+            - name: tmp
+              mountPath: /tmp
+            - name: tls
+              mountPath: /tls
+              readOnly: true
+            - name: scripts
+              mountPath: /scripts
+              readOnly: true
           ports:
             - name: redis
               containerPort: 6379
@@ -100,42 +93,6 @@ spec:
             # Time for the nodes to count this server, before the next one stops.
             successThreshold: 2
           resources: {{- toYaml .Values.redis.resources | nindent 12 }}
-          {{- if not (or .Values.small $isGroup) }}
-          startupProbe:
-            exec:
-              command: [/scripts/redis-seen]
-            periodSeconds: 2
-            timeoutSeconds: 10
-            # Never end a server that loads its data, or waits for its role.
-            failureThreshold: 1000000
-          lifecycle:
-            preStop:
-              exec:
-                command: {{ printf "%s hand-over" $program | splitList " " | toJson }}
-        - name: sentinel
-          command: [sh, -c, "cat /tls/node.pem /tls/ca.pem > /tmp/sentinel.pem && exec {{ $program }} sentinel"]
-          {{- include "simpul.redisContainer" . | nindent 10 }}
-          ports:
-            - name: sentinel
-              containerPort: 26379
-          readinessProbe:
-            exec:
-              command: [/scripts/redis-cli, -e, -p, "26379", sentinel, ckquorum, simpul]
-            periodSeconds: 5
-            timeoutSeconds: 5
-          # Sentinel loads a renewed certificate only when it restarts.
-          livenessProbe:
-            exec:
-              command: [sh, -c, 'test "$$(cat /tls/node.pem /tls/ca.pem)" = "$$(cat /tmp/sentinel.pem)"']
-            periodSeconds: 20
-            timeoutSeconds: 10
-          lifecycle:
-            # The handover needs this sentinel. Redis deletes its pid file when it has stopped.
-            preStop:
-              exec:
-                command: [sh, -c, 'timeout 40 sh -c "while [ -e /data/redis.pid ]; do sleep 0.2; done" || true']
-          resources: {{- toYaml .Values.redis.sentinelResources | nindent 12 }}
-          {{- end }}
       volumes:
         - name: tmp
           emptyDir: {}

@@ -22,7 +22,7 @@ def why_blocked(folder: Path, *, is_group: bool) -> str:
         )
     if not is_group and (folder / GROUP_CONF).exists():
         return (
-            "This volume is of a replication group, and may lack writes that another server has. Stop all pods, "
-            "and set redis.failover=simpul again: docs/operate/kubernetes.md#move-to-a-group-and-back"
+            "This volume is of a replication group, and may lack writes that another server has. Install without "
+            "small=true, or restore a backup: docs/operate/kubernetes-backup.md#restore-into-a-new-release"
         )
     return ""
