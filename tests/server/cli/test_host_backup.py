@@ -20,11 +20,11 @@ pytestmark = pytest.mark.slow
 
 
 class ConfiguredRedis(RedisServer):
-    """Has a configuration file, and Redis's default snapshots, like a host of 0.6.0."""
+    """Has a configuration file, like a host."""
 
     def command(self, *options: str) -> list[str]:
         (file := self.folder / "redis.conf").write_text("appendonly yes\nrepl-diskless-sync-delay 0\n")
-        program, *arguments = super().command("--save", "3600 1", *options)
+        program, *arguments = super().command(*options)
         return [program, str(file), *arguments]
 
 
@@ -71,17 +71,6 @@ def test_backup_without_room_leaves_redis_and_the_disk_as_they_were(host: Host, 
         host.back_up()
     assert host.redis.info()["rdb_last_bgsave_status"] == "ok"
     assert shutil.disk_usage(host.disk).free >> 20 >= free_mib - 1
-
-
-def test_failed_snapshot_stops_no_writes_on_a_host_that_has_made_a_backup(host: Host) -> None:
-    host.back_up()
-    host.store_32_mb()
-    fill(host.disk, 20 << 20)
-    host.redis.bgsave()
-    wait_until(lambda: host.redis.info()["rdb_last_bgsave_status"] == "err", "the snapshot to fail")
-    assert host.redis.ping()  # by which Sentinel judges it
-    assert host.redis.set("after", 1)
-    assert "stop-writes-on-bgsave-error no" in (host.disk / "redis/redis.conf").read_text()
 
 
 def test_backup_without_nodes_saves_redis_keeps_the_last_export_and_warns(

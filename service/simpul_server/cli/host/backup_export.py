@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from simpul_server.cli.cluster import ExportUnsupported, fetch_export
+from simpul_server.cli.cluster import fetch_export
 from simpul_server.cli.common import Failure, note
 from simpul_server.cli.host.backup_folder import EXPORT_FILE, Backup
 from simpul_server.cli.node_requests import Node, NodeAway, Refusal
@@ -176,8 +176,5 @@ def _carry_over(earlier: Sequence[Backup], target: Path, failure: Failure) -> st
     if previous := next(filter(Path.exists, files), None):
         shutil.copy2(previous, target)
     export = "the cluster.json of an earlier backup" if previous else "no cluster.json"
-    if isinstance(failure, ExportUnsupported):
-        note(f"this backup has {export}, because {failure.message}")
-        return ""
     reason = failure.what if isinstance(failure, NodeAway) else failure.message
     return f"it has Redis, but {export}, because {reason}"

@@ -22,7 +22,6 @@ from simpul_server.cli.host.machine import (
     redis,
     redis_info,
     run,
-    tolerate_failed_snapshots,
     wait_for,
 )
 from simpul_server.cli.host.start_redis import flush
@@ -33,8 +32,6 @@ SYNC_WAIT_S = 60.0
 SAVE_WAIT_S = 3_600.0
 _SPARE_BYTES = 8 << 20
 _UNITS = Path("/etc/systemd/system")
-_CRON_JOB = Path("/etc/cron.daily/simpul")
-"""The manual of 0.5.0 had operators write this."""
 
 _SERVICE = """\
 [Unit]
@@ -78,8 +75,6 @@ def schedule(machine: Machine, *, keep_disabled: bool = False) -> None:
         raise Failure(f"the backup timer cannot be installed: {error}") from None
     run("systemctl", "enable", "--now", timer.name)
     click.echo(f"{timer.name} writes a backup to {BACKUP_FOLDER} every night. Copy the backups to another place.")
-    if _CRON_JOB.exists():
-        note(f"the timer replaces {_CRON_JOB}: delete that file")
 
 
 def back_up(machine: Machine, folder: Path, keep: int | None) -> None:
@@ -159,12 +154,11 @@ def _write_backup(
 
 
 def _copy_snapshot(target: Path) -> None:
-    """Redis saves to its own folder. `redis-cli --rdb` would connect as a replica, which Sentinel then remembers."""
+    """Redis saves to its own folder. `redis-cli --rdb` would connect as a replica, which a primary then counts."""
     snapshot = REDIS_FOLDER / "dump.rdb"
     had_snapshot = snapshot.exists()
     if obstacle := wait_for(_sync_obstacle, SYNC_WAIT_S):
         raise Failure(obstacle)
-    tolerate_failed_snapshots()
     info = redis_info()
     _require_room(REDIS_FOLDER, _room_for_snapshot(info))
     if obstacle := wait_for(_start_saving, SYNC_WAIT_S) or wait_for(_saving_obstacle, SAVE_WAIT_S):
