@@ -1,8 +1,6 @@
-"""The backup and the restore of the Helm chart, with a real Redis. `make pods-test` runs them in pods."""
+"""The backup of the Helm chart, with a real Redis. `make pods-test` runs it in pods."""
 
-import io
 import os
-import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -61,27 +59,3 @@ def test_full_claim_ends_the_backup_after_one_sync_and_is_named(
         assert f"the disk of {claim}/shop is full" in back_up_without_a_node(claim / "shop", primary)
         assert os.listdir(claim / "shop") == []
     assert primary.kept_client().info()["sync_full"] == 1
-
-
-@pytest.mark.parametrize("appendonly", ["yes", "no"])
-def test_restore_replaces_the_data_only_by_a_whole_snapshot(
-    primary: RedisServer, tmp_path: Path, appendonly: str
-) -> None:
-    back_up_without_a_node(tmp_path / "backups", primary)
-    snapshot, volume = (tmp_path / "backups/latest/redis.rdb").read_bytes(), tmp_path / "volume"
-    with redis_server(volume, "redis-8", "--appendonly", appendonly) as server:
-        ask(server, "SET", "later", "1")
-        ask(server, "SAVE")
-    (volume / "redis.conf").write_text(f"appendonly {appendonly}\n")
-
-    before = sorted(volume.rglob("*"))
-    for damaged in (b"", snapshot[:-12], b'{"format": 1}'):
-        with pytest.raises(Failure, match="redis-check-rdb"):
-            pod_backups.replace_data(volume, io.BytesIO(damaged))
-        assert sorted(volume.rglob("*")) == before
-
-    piped = subprocess.check_output(["redis-cli", "-p", str(primary.port), "--rdb", "-"])  # it ends with a marker
-    previous = pod_backups.replace_data(volume, io.BytesIO(piped))
-    assert (previous / "dump.rdb").exists()
-    with redis_server(volume, "redis-8", "--appendonly", appendonly) as server:
-        assert (ask(server, "EXISTS", "saved"), ask(server, "EXISTS", "later")) == (1, 0)

@@ -52,6 +52,4 @@ def terminal(tmp_path: Path, backup: Path) -> Terminal:
 def volume(terminal: Terminal, volume_pod: str, redis_files: Path) -> Path:
     """The volume of a small release's Redis."""
     (terminal.site / "pod.yaml").write_text(volume_pod)
-    (terminal.site / "replicas").write_text("1\n")
-    terminal.env["REDIS_HOSTS"] = f"{NAME}-redis-0"
     return shutil.copytree(redis_files, terminal.site / f"volumes/data-{NAME}-redis-0")

@@ -2,8 +2,6 @@
 
 import itertools
 import os
-import re
-import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -11,7 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from tests.harness.manual_pages import page
-from tests.harness.support import ROOT, redis_server, require
+from tests.harness.support import ROOT, require
 
 NAME = "shop-simpul"
 FLAVOUR = "redis-7"
@@ -32,11 +30,6 @@ def block(page_name: str, containing: str) -> str:
 
 def contents(folder: Path) -> dict[str, bytes]:
     return {str(path.relative_to(folder)): path.read_bytes() for path in folder.rglob("*") if path.is_file()}
-
-
-def stored_keys(folder: Path) -> list[bytes]:
-    with redis_server(folder, FLAVOUR, "--appendonly", "yes") as server:
-        return server.kept_client().keys()
 
 
 class Terminal:
@@ -86,22 +79,12 @@ class Terminal:
         assert pasted.exit_code != 0, pasted.output
         return pasted
 
-    def fail_each_step(self, text: str, *, optional: str | None = None) -> Iterator[Pasted]:
-        """Repeats a block with a failure of its first call, then of its second, and so on. The last run succeeds.
-
-        The block may go on after a failure of a call that matches the pattern `optional`.
-        """
+    def fail_each_step(self, text: str) -> Iterator[Pasted]:
+        """Repeats a block with a failure of its first call, then of its second, and so on. The last run succeeds."""
         for number in itertools.count(1):
             pasted = self.paste(text, FAIL_AT=str(number))
             if len(pasted.calls) < number:
                 assert (pasted.exit_code, number > 1) == (0, True), pasted.output
                 return
-            if optional and re.search(optional, pasted.calls[number - 1]):
-                continue
             assert pasted.exit_code != 0, f"the block ignores a failure of {pasted.calls[number - 1]}"
             yield pasted
-
-
-def prepare_hosts(terminal: Terminal, redis_files: Path) -> list[Path]:
-    hosts = (terminal.site / f"hosts/10.0.0.{number}" for number in (1, 2, 3))
-    return [shutil.copytree(redis_files, host / "var/lib/simpul-redis") for host in hosts]

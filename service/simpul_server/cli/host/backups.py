@@ -15,6 +15,7 @@ import click
 from simpul_server.cli.common import Failure, note
 from simpul_server.cli.host import backup_folder
 from simpul_server.cli.host.backup_export import write_export
+from simpul_server.cli.host.local_redis import flush
 from simpul_server.cli.host.machine import (
     BACKUP_FOLDER,
     REDIS_FOLDER,
@@ -24,7 +25,6 @@ from simpul_server.cli.host.machine import (
     run,
     wait_for,
 )
-from simpul_server.cli.host.start_redis import flush
 from simpul_server.runtime import backup_status
 from simpul_server.runtime.backup_status import BackupStatus
 
