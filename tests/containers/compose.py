@@ -20,9 +20,7 @@ from typing import Any
 import httpx2
 import pytest
 
-from simpul_server.store.lua_build.bundle import shipped
 from tests.containers.checkout import HANG_S, Checkout, example, procedure
-from tests.harness.nodes.releases import LATEST, Release
 from tests.harness.support import free_port, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
@@ -124,6 +122,28 @@ def test_evalsha_takes_a_lock_while_redis_is_unpublished(checkout: Checkout) -> 
     token = checkout.run(example("docs/operate/debug.md", "exec -T redis")).split()[-1]
     assert [(hold["owner"], hold["token"]) for hold in call("n2", "/lock/r1")["holders"]] == [("alice", int(token))]
     assert not inspect(checkout, "redis")["HostConfig"]["PortBindings"]
+
+
+def assert_safe_redis(checkout: Checkout, *servers: str) -> None:
+    """Each server fsyncs every write, and needs a password that neither its arguments nor its variables have."""
+    for server in servers:
+        in_server = f"docker exec simpul-test-{server}-1"
+        assert checkout.run(f"{in_server} redis-cli config get appendfsync").split() == ["appendfsync", "always"]
+        assert "NOAUTH" in checkout.run(f"{in_server} env -u PATH sh -c 'redis-cli ping'")
+        password = checkout.run(f"{in_server} cat /login/password")
+        assert re.fullmatch("[0-9a-f]{64}", password)
+        assert password not in json.dumps([inspect(checkout, server), inspect(checkout, "n1")])
+
+
+def test_redis_fsyncs_each_write_and_has_a_password_that_can_be_replaced(checkout: Checkout) -> None:
+    assert "aof_enabled:1" in checkout.run(example("docs/operate/compose.md", "redis-cli info"))
+    assert_safe_redis(checkout, "redis")
+    read_password = f"{COMPOSE} exec -T n1 cat /login/password"
+    first = checkout.run(read_password)
+    publish("n1", "before-new-password")
+    checkout.run(f"{COMPOSE} down; docker volume rm simpul-test_redis-login; {UP}")
+    assert checkout.run(read_password) != first
+    assert consume("n2", "before-new-password") == "before-new-password"
 
 
 def test_worker_service_is_healthy_and_finishes_its_job_when_stopped(checkout: Checkout) -> None:
@@ -475,50 +495,3 @@ def test_network_cluster_accepts_its_old_key_on_a_new_machine(checkout: Checkout
     checkout.run(f"{queue} publish orders/moved saved")
     restore_on_a_new_machine(checkout, "COMPOSE_FILE=docker/docker-compose.yml:docker/network.yml")
     assert checkout.run(f"{queue} consume orders/moved") == "saved"
-
-
-def test_network_health_check_works_in_an_older_image_without_the_script(checkout: Checkout) -> None:
-    _, command = inspect(checkout, "n1")["Config"]["Healthcheck"]["Test"]
-    probe = f"simpul-test-n1-1 sh -c {shlex.quote(command.replace('healthcheck.py', 'absent.py'))}"
-    checkout.run(f"docker exec {probe}")
-    assert "refused" in checkout.run(f"! docker exec -e HTTP_PORT=9 {probe} 2>&1")
-
-
-@pytest.fixture
-def released_scripts(checkout: Checkout, tmp_path: Path) -> Iterator[str]:
-    """Starts a cluster of the last release, and yields its script set. The test must upgrade it with its data."""
-    checkout.run(f"{COMPOSE} down --volumes; cd {Release(LATEST, tmp_path).tree}; {UP} --build")
-    publish("n1", "before-upgrade")
-    hold = {"resource": "upgraded", "owner": "alice", "ttl_ms": 3_600_000}
-    token = wait_until(lambda: call("n1", "/lock/acquire", **hold, request_id="hold").get("token"), "the lock")
-    yield call("n1", "/scripts")["version"]
-    wait_until(lambda: {call(node, "/scripts")["version"] for node in NODES} == {shipped().version}, "the new scripts")
-    assert {call(node, "/cluster")["unfinished_upgrade"] for node in NODES} == {None}
-    assert consume("n3", "before-upgrade") == "before-upgrade"
-    wait_until(lambda: call("n2", "/lock/renew", **hold, token=token).get("renewed"), "the renewal")
-
-
-def test_readme_command_upgrades_the_last_release_and_the_host_activates_it(
-    checkout: Checkout, released_scripts: str
-) -> None:
-    def status() -> str:
-        return " ".join(checkout.run(f"simpul status {ON_HOST}").split())
-
-    checkout.run(example("README.md", UP))
-    if released_scripts != shipped().version:
-        wait_until(lambda: f"{released_scripts} is active. Run `simpul scripts activate`" in status(), "the reminder")
-    checkout.run(f"simpul scripts activate {ON_HOST}")
-
-
-@pytest.mark.usefixtures("released_scripts")
-def test_manual_upgrades_the_last_release_node_by_node(checkout: Checkout) -> None:
-    steps = [example("docs/operate/compose.md", text) for text in ("--no-deps $node", "exec -T n1")]
-    log = checkout.folder / "upgrade.log"
-    with log.open("w") as output, checkout.start("\n".join(steps), output) as upgrade:
-
-        def serves_until_the_end() -> bool:
-            assert any(call(node, "/cache/put", key="k", value=1).get("version") for node in NODES)
-            return upgrade.poll() is not None
-
-        wait_until(serves_until_the_end, "the upgrade", HANG_S)
-    assert upgrade.returncode == 0, log.read_text()

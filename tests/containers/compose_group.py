@@ -20,6 +20,7 @@ from tests.containers.compose import (
     RESTORE,
     UNDO,
     add_job,
+    assert_safe_redis,
     call,
     checkout,
     inspect,
@@ -91,6 +92,7 @@ def test_cluster_enters_the_group_with_its_data(group: Checkout) -> None:
         group.run(ENTER)
     assert [server["state"] for server in call("n1", "/cluster")["redis_group"]] == ["primary", "in_sync", "in_sync"]
     assert ready_count("entered") == 1
+    assert_safe_redis(group, *SERVERS)
 
 
 @pytest.mark.parametrize("fault", ["kill", "stop", "pause"])

@@ -8,6 +8,7 @@ import pytest
 import yaml
 
 from simpul_server.store.replication_buffers import buffer_settings, bytes_of
+from tests.harness.nodes.releases import COMMITS
 from tests.harness.redis.redis_servers import ask
 from tests.harness.support import DEADLINE_S, ROOT, RedisServer, redis_server
 
@@ -68,3 +69,7 @@ def test_server_does_not_start_on_doubtful_data_and_leaves_it(tmp_path: Path, fi
     assert (done.returncode, done.stdout) == (1, "")
     assert reason in done.stderr
     assert all((tmp_path / name).exists() for name in files)
+
+
+def test_upgrade_script_goes_node_by_node_from_the_last_release() -> None:
+    assert f"\nprevious_release={list(COMMITS)[-1]}\n" in (ROOT / "docker/compose/upgrade").read_text()

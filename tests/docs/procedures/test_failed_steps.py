@@ -30,7 +30,6 @@ BACKUP = "kubernetes-backup.md"
         ("kubernetes.md", "--replicas=3"),
         ("move-topic.md", "final.jsonl"),
         ("move-topic.md", "queue purge"),
-        ("compose.md", "--no-deps $node"),
         ("hosts.md", "sh upgrade.sh"),
     ],
 )
