@@ -35,7 +35,7 @@ from simpul_server.raft.peers import wire
 from simpul_server.raft.peers.connection import Connection, Unreachable
 from simpul_server.raft.peers.network import Network
 from simpul_server.raft.peers.wire import Parcel, SnapshotChunk, WireError
-from simpul_server.runtime import background
+from simpul_server.runtime import background, expected_outage
 
 log = logging.getLogger("simpul.raft")
 
@@ -280,7 +280,8 @@ class Peer:
     def _on_failure(self, state: _PeerState, reason: str) -> None:
         if state is not self._state:
             self._state = state
-            log.warning("%s %s: %s", self._transport.name_of(self.url), state, reason)
+            level = expected_outage.log_level() if state is _PeerState.SILENT else logging.WARNING
+            log.log(level, "%s %s: %s", self._transport.name_of(self.url), state, reason)
         self.report_loss()
 
     async def stop(self) -> None:

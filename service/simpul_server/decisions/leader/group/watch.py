@@ -14,7 +14,7 @@ from simpul_server.decisions.leader.group.core.observation import GRACE_S, Obser
 from simpul_server.decisions.leader.group.core.roles import RoleChange
 from simpul_server.decisions.leader.group.core.triggers import Contact
 from simpul_server.decisions.leader.group.lasting_refusal import LastingRefusal
-from simpul_server.runtime import background
+from simpul_server.runtime import background, expected_outage
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.durability.replica_probe import is_caused_by
 from simpul_server.store.topology.group import Group
@@ -193,7 +193,7 @@ async def _record(address: str, server: _Server, request: Awaitable[ServerView])
         if server.connection is not None:
             server.connection.close()
         if server.error is None:
-            log.warning("Redis group: %s cannot be used: %s", address, describe_error(error))
+            log.log(expected_outage.log_level(), "Redis group: %s cannot be used: %s", address, describe_error(error))
         server.view, server.error = None, error
         if isinstance(error, CommandRefused):
             server.silent_since_s = inf
