@@ -27,12 +27,6 @@ run() {
     docker run --rm --no-healthcheck --network none "$@"
 }
 
-# Usage: redis_user CONTAINER. Prints the user and group that own its data. A new volume has only its folder.
-redis_user() {
-    run --volumes-from "$1:ro" --entrypoint sh "$redis_image" -c \
-        "stat -c %u:%g $data/appendonlydir 2> /dev/null || stat -c %u:%g $data"
-}
-
 # Usage: in_volume SERVICE SCRIPT. Runs a shell script in the folder with the data of that Redis server.
 in_volume() {
     container=$(container_of "$1") &&

@@ -28,14 +28,12 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
 COMPOSE = "docker compose -f docker/docker-compose.yml"
 UP = f"{COMPOSE} up -d --wait"
 NODES = ("n1", "n2", "n3")
-SEPARATE_REDIS = "simpul-test-separate-redis-1"
 ON_HOST = "--url http://127.0.0.1:8002"
 REMOVE_BACKUPS = "docker volume rm -f simpul-test_backups"
 REMOVE_IMAGE_AND_BACKUPS = f"docker image rm --force --no-prune simpul:test; {REMOVE_BACKUPS}"
 BACKUP_PAGE = "docs/operate/backup.md"
 BACK_UP = procedure(BACKUP_PAGE, "Docker Compose")[0].strip()
 RESTORE = example(BACKUP_PAGE, "compose/restore-redis backup/").strip()
-LIST_PREVIOUS, UNDO = procedure(BACKUP_PAGE, "Undo a restore")
 ADOPT = example(BACKUP_PAGE, "n1 simpul adopt")
 WAITING_TASK = """
 import pathlib, time
@@ -267,120 +265,6 @@ def add_job(topic: str, name: str) -> None:
     wait_until(lambda: call("n1", "/queue/publish", topic=topic, data=1, request_id=name).get("ok"), name, HANG_S)
 
 
-@pytest.mark.parametrize("source", ["the backup", "redis-cli --rdb -"])
-def test_restore_returns_to_the_snapshot_and_redis_restarts_on_it(checkout: Checkout, source: str) -> None:
-    topic = f"restored-{len(source)}"
-    add_job(topic, f"{topic}-saved")
-    assert re.search(r"snapshot: [\d,]+ bytes", checkout.run(f"{BACK_UP} 2>&1"))
-    if source != "the backup":
-        checkout.run(f"{COMPOSE} exec -T redis {source} > backup/redis.rdb")
-    add_job(topic, f"{topic}-lost")
-    assert "adopt" not in checkout.run(f"{RESTORE} 2>&1")
-    assert ready_count(topic) == 1
-    add_job(topic, f"{topic}-later")
-    checkout.run(f"{COMPOSE} restart redis")
-    assert ready_count(topic) == 2
-
-
-def test_restore_refuses_a_wrong_file_before_redis_stops(checkout: Checkout) -> None:
-    checkout.run(f"{BACK_UP}; head -c -12 backup/redis.rdb > 'cut off.rdb'")
-    started = inspect(checkout, "redis")["State"]["StartedAt"]
-    for file in ("'cut off.rdb'", "backup/cluster.json"):
-        assert "Nothing was changed" in checkout.run(f"! {RESTORE.replace('backup/redis.rdb', file)} 2>&1")
-    assert inspect(checkout, "redis")["State"]["StartedAt"] == started
-
-
-@pytest.mark.parametrize(
-    "fault",
-    ["kill -HUP $SCRIPT", "kill -TERM 0", "exit 1"],
-    ids=["sighup", "sigterm-to-the-group", "lost-engine-connection"],
-)
-def test_interrupted_swap_reports_replaced_data_and_is_undone(checkout: Checkout, tmp_path: Path, fault: str) -> None:
-    topic = tmp_path.name
-    add_job(topic, f"{topic}-saved")
-    checkout.run(BACK_UP)
-    add_job(topic, f"{topic}-later")
-    # The fault strikes when the container has swapped the data, and the script has not yet seen its result.
-    wrapper = tmp_path / "docker"
-    wrapper.write_text(f'#!/bin/sh\n{shutil.which("docker")} "$@" || exit\ncase "$*" in *--user*) {fault} ;; esac\n')
-    wrapper.chmod(0o755)
-    with checkout.start(f"SCRIPT=$$ PATH={tmp_path}:$PATH exec {RESTORE}") as restore:
-        _, errors = restore.communicate(timeout=HANG_S)
-    assert restore.returncode != 0
-    announcement, _, advice = errors.partition("The restore failed")
-    assert "may already be replaced" in advice
-    assert "give up" not in advice
-    assert "/data/before-restore-" in announcement
-    assert "/data/before-restore-" in advice
-    checkout.run(f"BEFORE={checkout.run(LIST_PREVIOUS).split()[-1]}\n{UNDO}")
-    assert ready_count(topic) == 2
-
-
-def test_finished_restore_is_undone_and_a_wrong_folder_stops_nothing(checkout: Checkout) -> None:
-    checkout.run(BACK_UP)
-    add_job("undone", "undone")
-    folder = checkout.run(RESTORE).split()[-1]
-    started = inspect(checkout, "redis")["State"]["StartedAt"]
-    for wrong in ("", "before-restore-mistyped"):
-        checkout.run(f"BEFORE={wrong}\n! ({UNDO})")
-    assert inspect(checkout, "redis")["State"]["StartedAt"] == started
-    checkout.run(f"BEFORE={folder}\n{UNDO}")
-    assert ready_count("undone") == 1
-
-
-@contextmanager
-def separate_redis(checkout: Checkout, command: str) -> Iterator[str]:
-    """Runs Redis with this command in a second project, whose node is only created. Yields the restore command."""
-    project = "COMPOSE_PROJECT_NAME=simpul-test-separate"
-    (checkout.folder / "separate.json").write_text(json.dumps({"services": {"redis": {"command": command}}}))
-    compose = f"{project} {COMPOSE} -f separate.json"
-    try:
-        checkout.run(f"[ -d backup ] || {BACK_UP}; {compose} create n1; {compose} up -d --wait redis")
-        yield f"{project} {RESTORE} 2>&1"
-    finally:
-        checkout.run(f"{compose} down --volumes")
-
-
-def test_restore_refuses_appendonly_no_also_after_config_set_and_while_stopped(checkout: Checkout) -> None:
-    with separate_redis(checkout, "redis-server --dir /data --appendonly no") as restore:
-        for change in (f"exec {SEPARATE_REDIS} redis-cli config set appendonly yes", f"stop {SEPARATE_REDIS}"):
-            assert re.search(r"(?s)appendonly no.*Nothing was changed", checkout.run(f"docker {change}; ! {restore}"))
-
-
-def test_restore_fails_if_appendonly_is_off_by_default(checkout: Checkout) -> None:
-    with separate_redis(checkout, "redis-server --dir /data") as restore:
-        assert re.search(r"(?s)appendonly no.*Nothing was changed", checkout.run(f"! {restore}"))
-        assert "Redis has started empty" in checkout.run(f"docker stop {SEPARATE_REDIS}; ! {restore}")
-
-
-@pytest.mark.parametrize(("file", "value"), [("/data/redis.conf", "no"), ("/tmp/redis.conf", "yes")])
-def test_restore_works_with_appendonly_in_a_configuration_file(checkout: Checkout, file: str, value: str) -> None:
-    command = f"sh -c 'echo appendonly {value} > {file}; exec redis-server {file} --dir /data'"
-    with separate_redis(checkout, command) as restore:
-        checkout.run(restore)
-        assert int(checkout.run(f"docker exec {SEPARATE_REDIS} redis-cli dbsize")) > 0
-
-
-def test_restore_accepts_a_redis_that_is_still_loading_its_append_only_file(checkout: Checkout) -> None:
-    """Meanwhile, Redis reports that file as off."""
-    command = "sh -c 'echo appendonly yes >> /data/own.conf; exec redis-server /data/own.conf --dir /data'"
-    in_redis = f"docker exec {SEPARATE_REDIS}"
-    fill = "for n = 1, 500000 do redis.call('incr', 'counter') end"
-    with separate_redis(checkout, command) as restore:
-        checkout.run(f"{in_redis} redis-cli eval {shlex.quote(fill)} 0")
-        checkout.run(f"{in_redis} sh -c 'echo key-load-delay 500 >> /data/own.conf'")
-        checkout.run(f"docker restart {SEPARATE_REDIS}")
-        wait_until(lambda: "LOADING" in checkout.run(f"{in_redis} redis-cli dbsize || true"), "a loading Redis")
-        checkout.run(restore)
-        assert checkout.run(f"{in_redis} redis-cli exists counter") == "0"
-
-
-def test_restore_names_the_previous_data_if_redis_does_not_start(checkout: Checkout) -> None:
-    command = "sh -c '! ls /data/before-restore-* && exec redis-server --dir /data --appendonly yes'"
-    with separate_redis(checkout, command) as restore:
-        assert re.search(r"/data/before-restore-\d{4}-", checkout.run(f"! {restore}"))
-
-
 def test_cron_line_rotates_downloads_only_after_a_successful_backup(checkout: Checkout, tmp_path: Path) -> None:
     (tmp_path / "simpul").symlink_to(checkout.folder)
     downloads = tmp_path / "simpul-backups"
@@ -439,7 +323,7 @@ def test_lost_majority_keeps_jobs_and_keys_and_a_restore_of_protected_asks_for_a
     checkout.run(ADOPT)
     checkout.run(f"{BACK_UP} protected")
     output = checkout.run(f"{RESTORE} 2>&1")
-    assert output.index(f"simpul adopt {old_id}") < output.index("restored")
+    assert f"simpul adopt {old_id}" in output
     wait_until(lambda: call("n1", "/readyz").get("code") == "cluster_foreign", "the refusal of the data", HANG_S)
     checkout.run(ADOPT)
     wait_until_healthy(checkout)

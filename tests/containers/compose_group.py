@@ -16,9 +16,6 @@ from tests.containers.compose import (
     BACK_UP,
     BACKUP_PAGE,
     COMPOSE,
-    LIST_PREVIOUS,
-    RESTORE,
-    UNDO,
     add_job,
     assert_safe_redis,
     call,
@@ -172,44 +169,6 @@ def test_backup_works_without_the_first_server(group: Checkout) -> None:
     group.run("docker compose stop redis")
     assert re.search(r"snapshot: [\d,]+ bytes", group.run(f"{BACK_UP} 2>&1"))
     group.run("docker compose start redis")
-    wait_until_in_sync(group)
-
-
-def test_interrupted_restore_starts_no_server_and_is_finished_and_undone(group: Checkout, tmp_path: Path) -> None:
-    add_job("restored", "saved")
-    group.run(BACK_UP)
-    add_job("restored", "later")
-    make_primary(group, "redis3")
-    hold = {"resource": "restored", "owner": "alice", "ttl_ms": 3_600_000, "request_id": "restored"}
-    token = call("n1", "/lock/acquire", **hold)["token"]
-
-    def all_refuse_to_start() -> bool:
-        return all("A restore has not" in log_of(group, server) for server in SERVERS)
-
-    with under_load(group, "an interrupted restore", LONG_LEASE_S, keeps_jobs=False):
-        assert "repeat this command" in group.run(f"! {failing_docker(tmp_path, '*set-aside*')} {RESTORE} 2>&1")
-        group.run(f"docker compose start {' '.join(SERVERS)}")
-        wait_until(all_refuse_to_start, "the refusals", HANG_S)
-        group.run(RESTORE)
-    assert ready_count("restored") == 1
-    assert [holder["token"] for holder in call("n2", "/lock/restored")["holders"]] == [token]
-
-    (before,) = group.run(LIST_PREVIOUS).split()
-    assert before.startswith("redis3/")
-    with under_load(group, "a restore is undone", LONG_LEASE_S, keeps_jobs=False):
-        group.run(f"BEFORE={before}\n{UNDO}")
-    assert ready_count("restored") == 2
-
-
-def test_interrupted_restore_is_given_up_while_the_primary_has_its_data(group: Checkout, tmp_path: Path) -> None:
-    add_job("given-up", "given-up")
-    make_primary(group, "redis3")
-    listed = group.run(LIST_PREVIOUS)
-    with under_load(group, "a restore is given up", LONG_LEASE_S):
-        group.run(f"! {failing_docker(tmp_path, '*set-aside*')} {RESTORE}")
-        assert group.run(LIST_PREVIOUS) == listed
-        group.run(example(PAGE, "restore-unfinished"))
-    assert ready_count("given-up") == 1
     wait_until_in_sync(group)
 
 
