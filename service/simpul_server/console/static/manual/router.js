@@ -1,6 +1,5 @@
 // Follows links between pages without a reload, which would discard the search index.
 
-import { BASE } from "../base-url.js";
 import { isPage, pageName } from "./pages.js";
 
 const SAVE_POSITION_AFTER_MS = 200;
