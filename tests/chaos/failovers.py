@@ -1,6 +1,6 @@
 """`python -m tests.chaos.failovers`: what a restart, a failover and a loss of data cost a program.
 
-Each event gets real processes of its own: three nodes with default settings, and Redis and Sentinel as `simpul init`
+Each event gets real processes of its own: three nodes with default settings, and Redis and Sentinel as the manual
 sets them up. The Python client holds five locks, publishes all the time, and asks for free locks.
 Most failovers also run on a replication group, with TLS and the Redis user of the manual. Its writes must not pause for
 longer than those behind Sentinel. The exit status is 1 if a row misses its aim.
@@ -180,9 +180,6 @@ EVENTS = {
     "restart": Event("clean restart of Redis", _restart),
     "long": Event("the same after a lease of an hour", _restart_after_a_long_lease),
     "failover": Event("the primary dies, Sentinel fails over", _kill_the_primary, has_replicas=True),
-    "crash": Event(
-        "the primary crashes, and is restarted without its last writes", _crash_and_restart, has_replicas=True
-    ),
     "planned": Event("`SENTINEL FAILOVER`", _planned_failover, has_replicas=True),
     "host": Event("a host is lost: the leader, the primary and a sentinel", _lose_a_host, has_replicas=True),
     "host-long": Event("the same with leases of 2 h", _lose_a_host, has_replicas=True, lease_s=7_200),
@@ -204,7 +201,6 @@ ON_GROUP = {
     "leader": EVENTS["leader"].name,
     "preferred": EVENTS["preferred"].name,
     "planned": "`simpul redis failover`",
-    "crash": EVENTS["crash"].name,
     "lag": EVENTS["lag"].name,
     "host": "a host is lost: the leader and the primary",
 }
@@ -213,6 +209,12 @@ EVENTS |= {
     f"group-{event}": EVENTS[event]._replace(name=f"group: {name}", loses_data=False, is_group=True)
     for event, name in ON_GROUP.items()
 }
+EVENTS["group-crash"] = Event(
+    "group: the primary crashes, and is restarted without its last writes",
+    _crash_and_restart,
+    has_replicas=True,
+    is_group=True,
+)
 SECOND_FAULTS = {
     "stalled": "`SENTINEL FAILOVER`, and the promoted replica stalls for 3 s",
     "clock-ahead": "`SENTINEL FAILOVER` to a replica whose clock is 0.5 s ahead",
@@ -380,6 +382,7 @@ def main(arguments: Sequence[str]) -> int:
     requested = options.events
     if options.group:
         requested += [name for event in ON_GROUP for name in (event, f"group-{event}")]
+        requested.append("group-crash")
     chosen = requested or names
     if unknown := [name for name in chosen if name not in names]:
         parser.error(f"there is no event {unknown[0]}")

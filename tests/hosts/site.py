@@ -27,6 +27,11 @@ def blocks(name: str, section: str, checkout: Path = ROOT) -> list[str]:
     return [block.text for block in Page(path, text).blocks if block.language == "sh"]
 
 
+def on(host: Container, block: str) -> str:
+    """An example for the first host, for this one."""
+    return block.replace("10.0.0.1", host.address)
+
+
 def copy_work_tree(target: Path) -> Path:
     """The files of this checkout, with a version that pip prefers to the released one of the same number."""
     names = output_of("git", "-C", ROOT, "ls-files", "--cached", "--others", "--exclude-standard").splitlines()
@@ -41,8 +46,9 @@ def copy_work_tree(target: Path) -> Path:
 
 class Site:
     def __init__(self, hosts: list[Container], workstation: Container) -> None:
-        self.is_group = False
-        """Whether the Redis servers are a replication group. Set it before `install`."""
+        self.has_sentinel = False
+        """Whether the hosts have the Sentinel of an earlier release."""
+        self._has_redis = True
         self.hosts = hosts
         self.workstation = workstation
         self.folder = workstation.root / "root/simpul"
@@ -54,12 +60,15 @@ class Site:
             shutil.rmtree(self.folder / name, ignore_errors=True)
         shutil.copytree(checkout, self.folder, dirs_exist_ok=True, ignore=shutil.ignore_patterns("tests"))
 
-    def install(self, checkout: Path) -> str:
-        """Follows the guide of this checkout, and returns the output."""
+    def install(self, checkout: Path, options: str = "", *, has_sentinel: bool = False, redis_url: str = "") -> str:
+        """Follows the guide of this checkout, with further options for `simpul init`, and returns the output."""
+        self.has_sentinel, self._has_redis = has_sentinel, not redis_url
         self.check_out(checkout)
         name = "hosts.md" if (checkout / "docs/operate/hosts.md").exists() else "install.md"
         guide = "".join(blocks(name, step, checkout)[0] for step in INSTALL_STEPS)
-        output = self.type(guide.replace("simpul init", "simpul init --failover simpul") if self.is_group else guide)
+        if redis_url:
+            guide = guide.replace("--maxmemory 2gb", f"--redis-url {redis_url}")
+        output = self.type(guide.replace("simpul init", f"simpul init {options}"))
         self.operate("simpul keys create tests --allow lock:use: --allow cache:write: --allow cache:read: "
                      "--allow queue:publish: --allow queue:consume: > key")  # fmt: skip
         self.wait_until_healthy()
@@ -96,7 +105,7 @@ class Site:
         """Every node works, both replicas are in sync, and a failover could promote either."""
 
         def can_fail_over(host: Container, status: dict[str, Any]) -> bool:
-            if self.is_group:
+            if not self.has_sentinel:
                 return sorted(server["state"] for server in status["redis_group"]) == ["in_sync", "in_sync", "primary"]
             lines = host.attempt("simpul-redis-cli -p 26379 sentinel master simpul").stdout.splitlines()
             sentinel = dict(zip(lines[::2], lines[1::2], strict=False))
@@ -104,6 +113,8 @@ class Site:
 
         def is_healthy(host: Container) -> bool:
             status = json.loads(self.get("/cluster", host) or "{}")
+            if not self._has_redis:
+                return status.get("wrong") == []
             views = list(status.get("redis", {}).values())
             return (
                 status.get("wrong") == []
@@ -121,8 +132,16 @@ class Site:
             yield
 
     @contextmanager
-    def ledger(self, about: str, *, lease_s: float = 30, may_lose: bool = False) -> Iterator[dict[str, Any]]:
-        """Runs ledger.py throughout the block, and prints its result. The yielded dictionary gets that at the end."""
+    def ledger(
+        self, about: str, *, client_source: Path | None = None, lease_s: float = 30, may_lose: bool = False
+    ) -> Iterator[dict[str, Any]]:
+        """Runs ledger.py throughout the block, and prints its result. The yielded dictionary gets that at the end.
+
+        Without `client_source`, it uses the client that is installed on the operator's machine.
+        """
+        shutil.rmtree(self.folder / "ledger", ignore_errors=True)
+        if client_source:
+            shutil.copytree(client_source / "simpul", self.folder / "ledger/simpul")
         result: dict[str, Any] = {}
         with self._program("ledger", str(lease_s)):
             yield result

@@ -6,11 +6,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import NamedTuple
 
-from simpul_server.cli.host.redis_setup import KEEP_SCRIPT, RESTART_AFTER_S, START_SCRIPT, RedisSetup, conf_text
-from simpul_server.cli.host.redis_unit import start_lines
-
-SENTINEL_FILES = ("sentinel.conf", START_SCRIPT.name, "simpul-sentinel.service")
-"""The files that a host of a replication group does not get."""
+from simpul_server.cli.host.redis_setup import KEEP_SCRIPT, RESTART_AFTER_S, RedisSetup, conf_text
+from simpul_server.cli.host.redis_unit import START_LINES
 
 
 class Host(NamedTuple):
@@ -24,13 +21,13 @@ class Host(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Cluster:
-    """What all hosts share. With Sentinel, the first host starts as the primary of Redis."""
+    """What all hosts share."""
 
     hosts: tuple[Host, ...]
     names: tuple[str, ...]
     external_redis_url: str | None = field(repr=False)
     maxmemory: str
-    is_group: bool = False
+    appendfsync: str = "always"
     secret: str = field(default_factory=secrets.token_hex, repr=False)
     redis_password: str = field(default_factory=secrets.token_hex, repr=False)
 
@@ -41,7 +38,7 @@ class Cluster:
     @property
     def redis(self) -> RedisSetup:
         addresses = [host.address for host in self.hosts]
-        return RedisSetup.on_hosts(addresses, self.redis_password, self.maxmemory, is_group=self.is_group)
+        return RedisSetup.on_hosts(addresses, self.redis_password, self.maxmemory, self.appendfsync)
 
     @property
     def redis_url(self) -> str:
@@ -86,28 +83,12 @@ def host_files(cluster: Cluster, host: Host) -> dict[str, str]:
 
 def _redis_files(cluster: Cluster, host: Host) -> dict[str, str]:
     setup, index = cluster.redis, cluster.hosts.index(host)
-    start = start_lines(setup, host.address)
-    files = {
-        "redis.conf": conf_text(setup.redis_settings(setup.servers[index])),
-        "simpul-redis.service": _unit("Redis for Simpul", "redis", "simpul-redis", *start, "TimeoutStopSec=infinity"),
-        "simpul-redis-cli": _redis_cli(cluster, host),
-    }
-    return files | (group_files() if cluster.is_group else sentinel_files(setup, host.address))
-
-
-def group_files() -> dict[str, str]:
-    """The text of each file that only a host of a replication group gets."""
-    return {KEEP_SCRIPT.name: KEEP_SCRIPT.read_text(encoding="utf-8")}
-
-
-def sentinel_files(setup: RedisSetup, address: str) -> dict[str, str]:
-    """The text of each of SENTINEL_FILES, for the host with this IP address."""
-    sentinel = next(sentinel for sentinel in setup.sentinels if sentinel.host == address)
-    start = f"ExecStart={shlex.join(setup.sentinel_command(sentinel))}"
+    unit = _unit("Redis for Simpul", "redis", "simpul-redis", *START_LINES, "TimeoutStopSec=infinity")
     return {
-        "sentinel.conf": conf_text(setup.sentinel_settings(sentinel)),
-        START_SCRIPT.name: START_SCRIPT.read_text(encoding="utf-8"),
-        "simpul-sentinel.service": _unit("Redis Sentinel for Simpul", "redis", "simpul-sentinel", start),
+        "redis.conf": conf_text(setup.redis_settings(setup.servers[index])),
+        "simpul-redis.service": unit,
+        "simpul-redis-cli": _redis_cli(cluster, host),
+        KEEP_SCRIPT.name: KEEP_SCRIPT.read_text(encoding="utf-8"),
     }
 
 
@@ -115,6 +96,7 @@ def _node_env(cluster: Cluster, host: Host) -> str:
     # Both systemd and shells read this file. They agree on single quotes, but not on how to escape one.
     # Both lose the first line if an editor adds a byte order mark, so that line is a comment.
     redis_url = cluster.redis_url.replace("'", "%27")
+    accepted_risks = "" if cluster.appendfsync == "always" else "SIMPUL_ACCEPT_RISKS=crash\n"
     return f"""\
 # Settings of the node. Save this file as UTF-8 without a byte order mark.
 NODE_ID={host.node_id}
@@ -131,14 +113,13 @@ SIMPUL_TLS_CERT=/etc/simpul/node.pem
 SIMPUL_TLS_KEY=/etc/simpul/node-key.pem
 SIMPUL_TLS_NODES_CA=/etc/simpul/ca.pem
 REDIS_URL='{redis_url}'
-"""
+{accepted_risks}"""
 
 
 def _redis_cli(cluster: Cluster, host: Host) -> str:
-    about_sentinel = "" if cluster.is_group else " With -p 26379, for its sentinel."
     return f"""\
 #!/bin/sh
-# redis-cli for the Redis of this host.{about_sentinel}
+# redis-cli for the Redis of this host.
 export REDISCLI_AUTH={cluster.redis_password}
 exec redis-cli --tls --cacert /etc/simpul/ca.pem -h {host.address} "$@"
 """

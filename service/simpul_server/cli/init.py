@@ -67,10 +67,9 @@ def _files_in(redis_url: str) -> list[str]:
 
 def _check_external_redis(redis_url: str, hosts: tuple[Host, ...]) -> None:
     """Checks the URL as the hosts will use it. The files that it names need not exist on this machine."""
-    if click.get_current_context().get_parameter_source("maxmemory") is not ParameterSource.DEFAULT:
-        raise Misuse("--maxmemory has no effect with --redis-url. Set maxmemory in your Redis")
-    if click.get_current_context().get_parameter_source("failover") is not ParameterSource.DEFAULT:
-        raise Misuse("--failover has no effect with --redis-url. For a group of your own, give a redis+group:// URL")
+    for name in ("maxmemory", "appendfsync"):
+        if click.get_current_context().get_parameter_source(name) is not ParameterSource.DEFAULT:
+            raise Misuse(f"--{name} has no effect with --redis-url. Set {name} in your Redis")
     try:
         url = parse(re.sub(r"(?<=[?&])((?:sentinel_)?password)_file=", r"\1=", redis_url))
     except ValueError as error:
@@ -102,11 +101,12 @@ def _check_external_redis(redis_url: str, hosts: tuple[Host, ...]) -> None:
     help="Use this Redis, and install none on the hosts. With a password, give @FILE for a file that contains the URL.",
 )
 @click.option(
-    "--failover",
-    type=click.Choice(["sentinel", "simpul"]),
-    default="sentinel",
+    "--appendfsync",
+    type=click.Choice(["always", "everysec"]),
+    default="always",
     show_default=True,
-    help="Who replaces a failed Redis primary. With simpul, the servers are a replication group, and no sentinel runs.",
+    help="When Redis flushes writes to the disk. everysec is faster, and accepts the risk `crash`: a power cut can "
+    "lose acknowledged writes.",
 )
 @click.option(
     "--maxmemory",
@@ -124,12 +124,19 @@ def _check_external_redis(redis_url: str, hosts: tuple[Host, ...]) -> None:
     help="Folder to create. It must not exist.",
 )
 def init(
-    *, hosts: tuple[Host, ...], names: tuple[str, ...], redis_url: str | None, failover: str, maxmemory: str, out: Path
+    *,
+    hosts: tuple[Host, ...],
+    names: tuple[str, ...],
+    redis_url: str | None,
+    appendfsync: str,
+    maxmemory: str,
+    out: Path,
 ) -> None:
     """Write the files for a cluster on 3 or 5 Debian hosts, given by their IPv4 addresses.
 
-    Each host gets a folder with its certificate, the secrets, the settings of its node, Redis and any sentinel,
-    systemd units, and install.sh, which installs them. This command connects to no host.
+    Each host gets a folder with its certificate, the secrets, the settings of its node and its Redis, systemd
+    units, and install.sh, which installs them. The Redis servers are a replication group.
+    This command connects to no host.
 
     \b
     Example:
@@ -144,7 +151,7 @@ def init(
     except OSError as error:
         raise Failure(f"{out} cannot be created: {error.strerror}. Choose another folder with --out") from error
     try:
-        _write_cluster(Cluster(hosts, names, redis_url, maxmemory, is_group=failover == "simpul"), out)
+        _write_cluster(Cluster(hosts, names, redis_url, maxmemory, appendfsync), out)
     except OSError as error:
         shutil.rmtree(out, ignore_errors=True)
         raise Failure(f"the files cannot be written to {out}: {error}") from error

@@ -45,20 +45,11 @@ sysctl -p /etc/sysctl.d/60-simpul-redis.conf || true # its exit code does not sh
         "or Redis may fail to save its data when memory is short"
 """
 
-_GROUP_FILES = """\
+_REDIS_FILES = """\
 install -d -m 700 -o redis -g redis /var/lib/simpul-redis
 install -m 600 -o redis "$here/node-key.pem" /etc/simpul/redis-key.pem
 install -m 600 -o redis "$here/redis.conf" /var/lib/simpul-redis
 install -m 644 "$here/keep_overwritten.sh" /etc/simpul
-install -m 700 "$here/simpul-redis-cli" /usr/local/bin
-"""
-
-_SENTINEL_FILES = """\
-install -d -m 700 -o redis -g redis /var/lib/simpul-redis /var/lib/simpul-sentinel
-install -m 600 -o redis "$here/node-key.pem" /etc/simpul/redis-key.pem
-install -m 600 -o redis "$here/redis.conf" /var/lib/simpul-redis
-install -m 600 -o redis "$here/sentinel.conf" /var/lib/simpul-sentinel
-install -m 644 "$here/start_redis.py" /etc/simpul
 install -m 700 "$here/simpul-redis-cli" /usr/local/bin
 """
 
@@ -86,14 +77,12 @@ _CONTINUE = 'echo "This host is installed. Continue with the next one."\n'
 
 def install_script(cluster: Cluster, host: Host) -> str:
     """The script can be repeated after a failure until it has installed node.env. From then on it refuses to run,
-    because Redis and the sentinel record failovers in the files that it would replace.
+    because it would replace the settings of a running host.
     """
     if cluster.external_redis_url:
         units, redis = "simpul", []
-    elif cluster.is_group:
-        units, redis = "simpul-redis simpul", [_REDIS_PACKAGE + _GROUP_FILES]
     else:
-        units, redis = "simpul-redis simpul-sentinel simpul", [_REDIS_PACKAGE + _SENTINEL_FILES]
+        units, redis = "simpul-redis simpul", [_REDIS_PACKAGE + _REDIS_FILES]
     header = f"""\
 #!/bin/sh
 # Installs a host of a Simpul cluster on Debian 12 or later. Its arguments are passed to `pip install`.

@@ -1,4 +1,4 @@
-"""Three nodes with default settings, and Redis as `simpul init` sets it up, except for what `Setup` names.
+"""Three nodes with default settings, and Redis as sentinel.md sets it up, except for what `Setup` names.
 
 Processes are named by their role at the start: `primary`; `candidate`, the replica that Sentinel prefers; `replica`;
 `elector1` to `elector3`; `leader`, `follower1` and `follower2`. The electors are sentinels. In a Redis Cluster they are
@@ -148,7 +148,7 @@ class Deployment:
         wait_until(lambda: {self.sentinel_view(name)["num-other-sentinels"] for name in names} <= peers, "sentinels")
         if self.setup.has_one_address:
             return self._url_with_one_address()
-        url = files.setup.url
+        url = files.url
         if self.setup.listed:
             seeds = ",".join(self.servers[name].address for name in self.setup.listed)
             url = re.sub("@[^/]+", f"@{seeds}", url, count=1)
@@ -166,7 +166,7 @@ class Deployment:
         return f"rediss://{server}?ssl_ca_certs={self._folder}/ca.pem" if self.setup.has_tls else f"redis://{server}"
 
     def _start_cluster_member(self, name: str) -> ConfiguredServer:
-        """`simpul init` sets up no Redis Cluster, so these settings are the test's own."""
+        """The manual sets up no Redis Cluster, so these settings are the test's own."""
         instance = self._new_instance(name, _PORT)
         settings = {
             "bind": instance.host,

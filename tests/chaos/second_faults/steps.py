@@ -58,7 +58,7 @@ class Command:
 
 @dataclass
 class Restart:
-    """Kill a server if it runs, and start it at once, without the start script of `simpul init`."""
+    """Kill a server if it runs, and start it at once."""
 
     name: str
     data: str = "aof"
@@ -75,7 +75,6 @@ class Restart:
             shutil.rmtree(server.folder / "appendonlydir", ignore_errors=True)
             for file in ("appendonly.aof", "dump.rdb"):
                 (server.folder / file).unlink(missing_ok=True)
-        server.start_command = [server.binary, str(server.conf)]
         server.start("--appendonly", "no" if self.data == "rdb" else "yes")
 
 

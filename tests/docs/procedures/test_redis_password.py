@@ -9,11 +9,11 @@ import redis
 from redis.backoff import NoBackoff
 from redis.retry import Retry
 
-from simpul_server.cli.host.redis_setup import SERVICE, Instance
+from simpul_server.cli.host.redis_setup import Instance
 from tests.docs.procedures.terminal import FLAVOUR, Terminal, block
 from tests.harness.redis.redis_servers import ask, watched
 from tests.harness.redis.replication_group import PATIENT, SETTINGS, UNASSIGNED, ReplicationGroup
-from tests.harness.redis.shipped_redis import NO_TLS_OR_PASSWORD, QUICK_FAILOVER, ConfiguredServer
+from tests.harness.redis.shipped_redis import NO_TLS_OR_PASSWORD, PASSWORD, QUICK_FAILOVER, SERVICE, ConfiguredServer
 from tests.harness.redis.used_redis import used_redis
 from tests.harness.suite.release_tier import cases
 from tests.harness.support import DEADLINE_S, FLAVOURS, free_port, require, shared_cluster, wait_until
@@ -162,7 +162,7 @@ def test_password_change_after_a_sentinel_failover_survives_restarts_and_the_nex
     tmp_path: Path, terminal: Terminal, flavour: str
 ) -> None:
     with watched(tmp_path / "redis", flavour, overrides=QUICK_FAILOVER | NO_TLS) as site:
-        first, second, old = site.primary, site.replica, site.files.setup.password
+        first, second, old = site.primary, site.replica, PASSWORD
 
         def is_primary_for_all_sentinels(server: ConfiguredServer) -> bool:
             addresses = [ask(sentinel, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", SERVICE) for sentinel in site.sentinels]

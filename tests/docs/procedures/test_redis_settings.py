@@ -6,11 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from simpul_server.cli.host.redis_setup import SERVICE
 from tests.docs.procedures.terminal import FLAVOUR, Terminal, block
 from tests.harness.manual_pages import Page, page
 from tests.harness.redis.redis_servers import ask, watched
-from tests.harness.redis.shipped_redis import ConfiguredServer
+from tests.harness.redis.shipped_redis import SERVICE, ConfiguredServer
 from tests.harness.redis.used_redis import Servers, assert_has_application_keys, crash_and_restart, used_redis
 from tests.harness.support import FLAVOURS, RedisServer, cluster, wait_until
 

@@ -8,12 +8,11 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
 
-from simpul_server.cli.host.redis_setup import SERVICE
 from simpul_server.settings.config import peer_port_of
 from tests.harness.network.certificates import make_certificates, settings_of, trusting
 from tests.harness.network.delay_line import DelayLines
 from tests.harness.redis.redis_servers import Watched, ask
-from tests.harness.redis.shipped_redis import start_replicated
+from tests.harness.redis.shipped_redis import SERVICE, start_replicated
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, free_port, free_ports, wait_until
 
 _PUBLIC_HOST, _HIDDEN_HOST = "127.0.0.1", "127.0.0.2"
@@ -23,7 +22,7 @@ _DOWN_AFTER_MS = (5000, 7000, 9000)
 
 @contextmanager
 def distant_sentinels(folder: Path, lines: DelayLines) -> Iterator[Watched]:
-    """A primary, two replicas and three sentinels, as `simpul init` sets them up except for _DOWN_AFTER_MS."""
+    """A primary, two replicas and three sentinels, as the manual sets them up except for _DOWN_AFTER_MS."""
     redis = Watched(folder, DEFAULT_FLAVOUR, replicas=2, overrides={"bind": _HIDDEN_HOST})
     with ExitStack() as stack:
         for server in redis.servers:

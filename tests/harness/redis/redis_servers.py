@@ -7,13 +7,14 @@ from itertools import combinations
 from pathlib import Path
 from typing import Any
 
-from simpul_server.cli.host.redis_setup import SERVICE, Instance
+from simpul_server.cli.host.redis_setup import Instance
 from simpul_server.keys import Partition
 from simpul_server.store.topology.cluster_map import slot_of
 from tests.harness.redis.shipped_redis import (
     DOWN_AFTER,
     NO_TLS_OR_PASSWORD,
     QUICK_FAILOVER,
+    SERVICE,
     TWO_MACHINES,
     Overrides,
     ShippedRedis,
@@ -58,7 +59,7 @@ def _detecting_from_first_fault(servers: list[RedisServer], set_timeout: Callabl
 
 
 class Watched:
-    """A primary, its replicas and three sentinels, as `simpul init` sets them up except for `overrides`.
+    """A primary, its replicas and three sentinels, as the manual sets them up except for `overrides`.
 
     `options` are further arguments for the Redis servers. A single replica implies TWO_MACHINES.
     """
@@ -81,7 +82,7 @@ class Watched:
         self.sentinels = [self.files.sentinel(sentinel, overrides) for sentinel in sentinels]
         self.servers = [self.primary, *self.replicas, *self.sentinels]
         plain_url = f"redis+sentinel://{','.join(sentinel.address for sentinel in sentinels)}/{SERVICE}"
-        self.url = self.files.setup.url if "tls-port" in self.primary.settings else plain_url
+        self.url = self.files.url if "tls-port" in self.primary.settings else plain_url
 
     def set_timeout(self, ms: int | None = None) -> None:
         """Sets `down-after-milliseconds`, by default to its configured value."""

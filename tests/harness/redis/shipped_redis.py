@@ -1,7 +1,8 @@
-"""Redis servers and sentinels with the settings and start commands of `simpul init`, and named overrides of those."""
+"""Redis servers and sentinels as docs/operate/sentinel.md sets them up, and named overrides of those settings.
 
-import shutil
-import sys
+The servers have the settings of `simpul init`.
+"""
+
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -10,16 +11,21 @@ import redis
 from redis.backoff import NoBackoff
 from redis.retry import Retry
 
-from simpul_server.cli.host.redis_setup import SERVICE, START_SCRIPT, Instance, RedisSetup, conf_text
+from simpul_server.cli.host.redis_setup import Instance, RedisSetup, conf_text
 from simpul_server.tls import private_authority
 from tests.harness.support import DEADLINE_S, RedisServer, require, wait_until
 
 Overrides = Mapping[str, str | None]
 """Settings of redis.conf or sentinel.conf. None removes one."""
 
+SERVICE = "simpul"
+"""The name in `sentinel monitor`."""
+PASSWORD = "secret"
 DOWN_AFTER = f"sentinel down-after-milliseconds {SERVICE}"
 FAILOVER_TIMEOUT = f"sentinel failover-timeout {SERVICE}"
 _OF_SENTINELS = ("sentinel ", "user ")
+_ALSO_OF_SENTINELS = ("bind", "port", "tls-", "requirepass", "dir")
+"""The beginnings of those settings of a Redis server that a sentinel has too."""
 
 AS_SHIPPED: Overrides = {}
 NO_TLS_OR_PASSWORD = dict.fromkeys(
@@ -78,30 +84,41 @@ class ShippedRedis:
         other_names: Iterable[str] = (),
     ) -> None:
         self._flavour = flavour
-        self.setup = RedisSetup(
-            servers,
-            sentinels,
-            "secret",
-            shared_folder=folder,
-            redis_program=require(flavour),
-            python_program=sys.executable,
-        )
+        self._program = require(flavour)
+        self._setup = RedisSetup(servers, PASSWORD, shared_folder=folder)
+        self._primary = servers[0]
+        self._quorum = len(sentinels) // 2 + 1
+        seeds = ",".join(sentinel.address.removesuffix(":26379") for sentinel in sentinels)
+        options = f"sentinel_password={PASSWORD}&ssl_ca_certs={folder}/ca.pem"
+        self.url = f"rediss+sentinel://:{PASSWORD}@{seeds}/{SERVICE}?{options}"
         folder.mkdir(parents=True, exist_ok=True)
-        shutil.copy(START_SCRIPT, folder)
         names = sorted({instance.host for instance in (*servers, *sentinels)}.union(other_names))
         private_authority.make_for(names, folder, *private_authority.authority_in(folder), "node")
         (folder / "node-key.pem").rename(folder / "redis-key.pem")
 
     def server(self, instance: Instance, overrides: Overrides, *options: str) -> ConfiguredServer:
         own = {name: value for name, value in overrides.items() if not name.startswith("sentinel ")}
-        settings = _overridden(instance, self.setup.redis_settings(instance), own)
-        return ConfiguredServer(instance, self._flavour, settings, [*self.setup.redis_command(instance), *options])
+        role = {} if instance == self._primary else {"replicaof": f"{self._primary.host} {self._primary.port}"}
+        settings = _overridden(instance, self._setup.redis_settings(instance) | role, own)
+        command = [self._program, f"{instance.folder}/redis.conf", *options]
+        return ConfiguredServer(instance, self._flavour, settings, command)
 
     def sentinel(self, instance: Instance, overrides: Overrides) -> ConfiguredServer:
-        shipped = self.setup.sentinel_settings(instance)
-        own = {name: value for name, value in overrides.items() if name in shipped or name.startswith(_OF_SENTINELS)}
-        settings = _overridden(instance, shipped, own)
-        return ConfiguredServer(instance, self._flavour, settings, self.setup.sentinel_command(instance))
+        usual = self._sentinel_settings(instance)
+        own = {name: value for name, value in overrides.items() if name in usual or name.startswith(_OF_SENTINELS)}
+        command = [self._program, f"{instance.folder}/sentinel.conf", "--sentinel"]
+        return ConfiguredServer(instance, self._flavour, _overridden(instance, usual, own), command)
+
+    def _sentinel_settings(self, instance: Instance) -> dict[str, str]:
+        of_server = self._setup.redis_settings(instance)
+        return {
+            **{name: value for name, value in of_server.items() if name.startswith(_ALSO_OF_SENTINELS)},
+            "sentinel announce-ip": instance.host,
+            f"sentinel monitor {SERVICE}": f"{self._primary.host} {self._primary.port} {self._quorum}",
+            f"sentinel auth-pass {SERVICE}": PASSWORD,
+            DOWN_AFTER: "5000",
+            FAILOVER_TIMEOUT: "30000",
+        }
 
 
 def _overridden(instance: Instance, shipped: Mapping[str, str], overrides: Overrides) -> dict[str, str]:
@@ -112,7 +129,6 @@ def _overridden(instance: Instance, shipped: Mapping[str, str], overrides: Overr
 
 
 def start_replicated(primary: ConfiguredServer, replicas: Sequence[ConfiguredServer]) -> None:
-    """Starts the servers together, because a primary without data waits until another server responds."""
     for server in (*replicas, primary):
         server.start(wait=False)
     wait_until(lambda: str(primary.info()).count("online") == len(replicas), "the replicas to be online")

@@ -8,6 +8,8 @@ import pytest
 from click.testing import CliRunner, Result
 from simpul.cli.main import cli
 
+from simpul_server.cli.host.local_redis import LocalRedis
+from simpul_server.cli.host.machine import settings_in
 from simpul_server.settings.redis_url import parse
 from tests.harness.manual_pages import page
 from tests.hosts.site import INSTALL_STEPS, blocks
@@ -30,7 +32,8 @@ def test_first_job_of_the_guide_takes_at_most_15_commands() -> None:
 
 def test_manual_has_the_examples_that_the_hosts_test_runs() -> None:
     """CI cannot run those tests. Their module reads its examples when it is imported."""
-    import_module("tests.hosts.scenarios")
+    for name in ("scenarios", "upgrades"):
+        import_module(f"tests.hosts.{name}")
 
 
 def test_init_makes_secrets_readable_by_their_owner_only(tmp_path: Path) -> None:
@@ -108,10 +111,10 @@ def test_redis_settings_of_the_manual_are_those_that_init_writes(tmp_path: Path)
     assert set(shown.splitlines()) <= set((out / "n1/redis.conf").read_text().splitlines())
 
 
-def test_group_has_no_sentinel_and_its_servers_start_unassigned(tmp_path: Path) -> None:
-    _init(out := tmp_path / "cluster", *HOSTS, "--failover", "simpul")
+def test_init_installs_a_group_whose_servers_start_unassigned(tmp_path: Path) -> None:
+    _init(out := tmp_path / "cluster", *HOSTS)
     texts = {path.name: path.read_text() for path in (out / "n2").iterdir() if path.suffix != ".pem"}
-    assert [name for name, text in texts.items() if "sentinel" in name + text or "start_redis" in name + text] == []
+    assert [name for name, text in texts.items() if "sentinel" in name + text] == []
     assert "redis.conf --replicaof 127.0.0.1 0\n" in texts["simpul-redis.service"]
     assert "replicaof" not in texts["redis.conf"]
     script = 'sh -n install.sh && . ./node.env && printf %s "$REDIS_URL"'
@@ -119,15 +122,17 @@ def test_group_has_no_sentinel_and_its_servers_start_unassigned(tmp_path: Path) 
     assert (url.topology.value, url.is_tls, url.seeds) == ("group", True, tuple(f"{host}:6379" for host in HOSTS))
 
 
-def test_failover_is_refused_with_a_redis_of_the_user(tmp_path: Path) -> None:
-    result = _init(out := tmp_path / "cluster", *HOSTS, "--failover", "simpul", "--redis-url", "redis://127.0.0.9")
-    assert (result.exit_code, out.exists()) == (2, False)
-    assert "--failover has no effect" in result.output
-
-
-def test_five_hosts_need_three_sentinels_for_a_failover(tmp_path: Path) -> None:
-    _init(out := tmp_path / "cluster", *HOSTS, "127.0.0.4", "127.0.0.5")
-    assert "sentinel monitor simpul 127.0.0.1 6379 3\n" in (out / "n5/sentinel.conf").read_text()
+@pytest.mark.parametrize(
+    ("options", "appendfsync", "accepted_risks"),
+    [((), "always", None), (("--appendfsync", "everysec"), "everysec", "crash")],
+)
+def test_redis_fsyncs_every_write_unless_the_risk_is_accepted(
+    tmp_path: Path, options: tuple[str, ...], appendfsync: str, accepted_risks: str | None
+) -> None:
+    _init(out := tmp_path / "cluster", *HOSTS, *options)
+    redis = LocalRedis(out / "n2/redis.conf")
+    assert (redis.setting("appendfsync"), len(redis.setting("requirepass"))) == (appendfsync, 64)
+    assert settings_in(out / "n2/node.env").get("SIMPUL_ACCEPT_RISKS") == accepted_risks
 
 
 @pytest.mark.parametrize(
@@ -143,6 +148,7 @@ def test_five_hosts_need_three_sentinels_for_a_failover(tmp_path: Path) -> None:
         ((*HOSTS, "--maxmemory", "2"), "not a size"),
         ((*HOSTS, "--maxmemory", "2mb"), "at least 16mb"),
         ((*HOSTS, "--maxmemory", "4gb", "--redis-url", "redis://127.0.0.9"), "Set maxmemory in your Redis"),
+        ((*HOSTS, "--appendfsync", "everysec", "--redis-url", "redis://127.0.0.9"), "Set appendfsync in your Redis"),
         ((*REMOTE_HOSTS, "--redis-url", "redis://localhost"), "must share one Redis"),
         ((*REMOTE_HOSTS, "--redis-url", "redis://[::1]:6380"), "must share one Redis"),
         ((*REMOTE_HOSTS, "--redis-url", "unix:///run/redis.sock"), "must share one Redis"),

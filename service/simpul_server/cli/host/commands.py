@@ -1,6 +1,5 @@
 """The commands of `simpul host`. They import their work when they run, because `simpul --help` must work anywhere."""
 
-import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -10,6 +9,7 @@ from simpul.cli.options import Seconds
 
 from simpul_server.cli.common import Failure, Misuse, OperatorGroup
 from simpul_server.cli.host.machine import BACKUP_FOLDER, Machine
+from simpul_server.cli.host.restore import restore
 
 
 def _wait_option(about: str) -> Callable[[Callable[..., Any]], Callable[..., Any]]:
@@ -23,14 +23,14 @@ _force_option = click.option(
 
 @click.group(cls=OperatorGroup)
 def host() -> None:
-    """Routine jobs on a host that `simpul init` has set up. Run them there, as root."""
+    """Routine jobs on a host that `simpul init` has set up. Run them there, as root, unless a command says otherwise."""
 
 
 @host.command()
 @_wait_option("Seconds to wait for each step.")
 def stop(wait_s: float) -> None:
-    """Prepare this host for a reboot or a repair: move the Redis primary and the Raft leader away, stop the node, Redis
-    and any sentinel, and wait until the other hosts do all the work.
+    """Prepare this host for a reboot or a repair: move the Redis primary and the Raft leader away, stop the node and
+    Redis, and wait until the other hosts do all the work.
 
     It refuses while another voter or Redis is down.
     """
@@ -50,16 +50,32 @@ def start(wait_s: float) -> None:
 
 
 @host.command()
+@click.argument("step", type=click.Choice(["prepare", "switch"]), required=False)
 @_wait_option("Seconds to wait until the node is ready.")
 @_force_option
-def upgrade(*, wait_s: float, force: bool) -> None:
+def upgrade(*, step: str | None, wait_s: float, force: bool) -> None:
     """Switch the node to the release that upgrade.sh has just installed, and back if it does not become ready.
 
-    upgrade.sh calls this. It refuses while another voter is down, and never activates scripts.
+    upgrade.sh calls this. It first gives the Redis servers of `simpul init` the settings of this release, and checks
+    Redis for risks. It refuses while another voter is down, and never activates scripts.
+
+    The steps are for an upgrade with all nodes stopped. Run each on all hosts before the next. `prepare` only updates
+    and checks Redis. `switch` needs all nodes to be stopped, and does not start this one. Both can be repeated.
     """
     from simpul_server.cli.host import releases  # noqa: PLC0415
 
-    releases.upgrade(Machine.load(), wait_s, force=force)
+    if step and force:
+        raise Misuse(f"--force has no effect on the step {step}")
+    machine = Machine.load()
+    try:
+        if step == "prepare":
+            releases.prepare(machine)
+        elif step == "switch":
+            releases.switch(machine)
+        else:
+            releases.upgrade(machine, wait_s, force=force)
+    except OSError as error:
+        raise Failure(f"the upgrade failed: {error}. Correct that, and repeat it") from None
 
 
 @host.command()
@@ -99,48 +115,12 @@ def backup(folder: Path, keep: int | None) -> None:
     backups.back_up(Machine.load(), folder, keep)
 
 
-@host.command()
-@click.argument("step", type=click.Choice(["prepare", "swap", "start"]))
-@click.option(
-    "--on", "keeper", metavar="ADDRESS", help="For swap: the IP address of the one host that gets the snapshot."
-)
-@click.option("--undo", is_flag=True, help="For prepare: bring back the data that the last restore has moved aside.")
-def restore(*, step: str, keeper: str | None, undo: bool) -> None:
-    """Replace the data of a replication group by a snapshot. Run each step on all hosts before the next.
-
-    `prepare` checks the snapshot on standard input, and marks this host, so that its Redis does not start.
-
-    `swap` stops Redis, and moves its data aside. The host of --on gets the snapshot. After `prepare --undo`, leave out
-    --on: each host gets its own previous data.
-
-    `start` removes the mark, and starts Redis. Then name the host with the snapshot in `simpul redis failover`.
-
-    Each step can be repeated after a failure.
-    """
-    from simpul_server.cli.host import restore as steps  # noqa: PLC0415
-
-    if (keeper is not None and step != "swap") or (undo and step != "prepare"):
-        raise Misuse("--on belongs to the step swap, and --undo to the step prepare")
-    machine = Machine.load()
-    try:
-        if step == "prepare":
-            steps.prepare(machine, None if undo else sys.stdin.buffer)
-        elif step == "swap":
-            steps.swap(machine, keeper)
-        else:
-            steps.start(machine)
-    except OSError as error:
-        raise Failure(f"the step {step} failed: {error}. Correct that, and repeat it") from None
+host.add_command(restore)
 
 
 @host.command()
-@click.argument("step", type=click.Choice(["prepare", "switch", "folder"]))
-@click.option(
-    "--failover",
-    type=click.Choice(["sentinel", "simpul"]),
-    required=True,
-    help="Who is to replace a failed Redis primary, as in `simpul init`.",
-)
+@click.argument("step", type=click.Choice(["prepare", "switch", "finish", "folder"]))
+@_wait_option("Seconds to wait for Redis and for the node.")
 @click.option(
     "--out",
     type=click.Path(path_type=Path),
@@ -148,28 +128,32 @@ def restore(*, step: str, keeper: str | None, undo: bool) -> None:
     show_default=True,
     help="For the step folder: the folder of `simpul init`.",
 )
-def convert(*, step: str, failover: str, out: Path) -> None:
-    """Move from Sentinel to a replication group, or back, while Redis keeps running. Run each step on all hosts before
-    the next.
+def convert(*, step: str, wait_s: float, out: Path) -> None:
+    """Move hosts with Sentinel to a replication group and to this release, while Redis keeps running. Run each step on
+    all hosts before the next.
 
-    `prepare` checks that the cluster is healthy. For a group, it also installs the new start command of Redis.
+    `prepare` checks that the cluster is healthy, and gives Redis the settings of this release.
 
-    `switch` needs all nodes to be stopped. It changes REDIS_URL, and removes or installs the sentinel.
+    `switch` needs all nodes to be stopped. It removes the sentinel, and changes REDIS_URL and the node's release.
 
-    `folder` runs on your own machine. It converts the files from which a replaced host is installed.
+    `finish` needs all nodes to be started. It installs the start command of Redis, and waits until the host is back.
+
+    `folder` runs on your own machine. It updates the files from which a replaced host is installed, also those of a
+    group.
 
     Each step can be repeated after a failure.
     """
-    from simpul_server.cli.host import conversion  # noqa: PLC0415
+    from simpul_server.migrations.hosts import conversion, folder  # noqa: PLC0415
 
-    to_group = failover == "simpul"
     try:
         if step == "prepare":
-            conversion.prepare(Machine.load(), to_group=to_group)
+            conversion.prepare(Machine.load())
         elif step == "switch":
-            conversion.switch(Machine.load(), to_group=to_group)
+            conversion.switch(Machine.load(), wait_s)
+        elif step == "finish":
+            conversion.finish(Machine.load(), wait_s)
         else:
-            conversion.convert_folder(out, to_group=to_group)
+            folder.convert(out)
     except OSError as error:
         raise Failure(f"the step {step} failed: {error}. Correct that, and repeat it") from None
 

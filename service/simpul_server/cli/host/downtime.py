@@ -10,8 +10,7 @@ import click
 
 from simpul_server.cli.common import Failure
 from simpul_server.cli.host import group_roles, restore, safety
-from simpul_server.cli.host.machine import Machine, redis, redis_info, run, wait_for
-from simpul_server.cli.host.redis_setup import SERVICE
+from simpul_server.cli.host.machine import Machine, redis_info, run, wait_for
 from simpul_server.cli.host.safety import query
 
 _REPLICAS_SETTLE_S = 10.0
@@ -24,15 +23,14 @@ def stop(machine: Machine, wait_s: float) -> None:
             raise Failure(f"{found}. It is not safe to take this host down: `simpul host start` undoes what was done")
 
     with safety.permission_to_stop(machine) as others:
-        if machine.has_redis:
-            replicas_obstacle = group_roles.replicas_obstacle if machine.is_in_group else _replicas_obstacle
-            if obstacle := wait_for(lambda: replicas_obstacle(machine, others[0]), _REPLICAS_SETTLE_S):
+        if machine.is_in_group:
+            if obstacle := wait_for(lambda: group_roles.replicas_obstacle(machine, others[0]), _REPLICAS_SETTLE_S):
                 raise Failure(f"{machine.name} must not stop now: {obstacle}. Nothing was changed")
             if _primary(others[0])[0] == machine.redis_address:
                 click.echo("Moving the Redis primary to another host")
-                step(_handover(machine, others))
-            click.echo("Stopping Redis" if machine.is_in_group else "Stopping Redis and its sentinel")
-            run("systemctl", "stop", *reversed(machine.redis_units))
+                step(partial(group_roles.fail_over, machine, others, request_id=uuid.uuid4().hex))
+            click.echo("Stopping Redis")
+            run("systemctl", "stop", "simpul-redis")
             step(lambda: _in_sync_obstacle(machine, others))
             # These steps may have outlasted the maintenance lock, and a voter may have failed meanwhile.
             step(lambda: safety.voters_obstacle(machine))
@@ -44,7 +42,8 @@ def stop(machine: Machine, wait_s: float) -> None:
 
 def start(machine: Machine, wait_s: float) -> None:
     restore.require_no_mark()
-    run("systemctl", "start", *machine.redis_units, "simpul")
+    units = ("simpul-redis", "simpul") if machine.is_in_group else ("simpul",)
+    run("systemctl", "start", *units)
 
     def wait_until_back() -> str:
         return wait_for(lambda: safety.node_obstacle(machine) or _own_redis_obstacle(machine), wait_s)
@@ -75,45 +74,6 @@ def _primary(url: str) -> tuple[str, dict[str, Any]]:
     raise Failure(f"{url} has no usable Redis")
 
 
-def _replicas_obstacle(machine: Machine, url: str) -> str:
-    """Writes need a primary and a replica on other hosts."""
-    address, view = _primary(url)
-    if len({address, *view["in_sync"]} - {machine.redis_address}) < 2:
-        return "Redis would be left without a replica that is in sync, and would refuse writes"
-    if address == machine.redis_address:
-        return str(view["risks"].get("replica_joining") or view["risks"].get("failover_loses", ""))
-    return ""
-
-
-def _handover(machine: Machine, others: list[str]) -> Callable[[], str]:
-    """A function that moves the primary away from this host, and returns what is not done yet."""
-    if machine.is_in_group:
-        return partial(group_roles.fail_over, machine, others, request_id=uuid.uuid4().hex)
-    return partial(_fail_over, machine, others)
-
-
-def _sentinel_view() -> tuple[str, bool]:
-    """The address of the primary according to this host's sentinel, and whether a failover is in progress."""
-    lines = redis("-p", "26379", "SENTINEL", "MASTER", SERVICE).splitlines()
-    fields = dict(zip(lines[::2], lines[1::2], strict=False))
-    return f"{fields['ip']}:{fields['port']}", "failover_in_progress" in fields["flags"]
-
-
-def _fail_over(machine: Machine, others: list[str]) -> str:
-    """Requests a failover unless one has begun, and returns what is not done yet. Sentinel refuses the request while it
-    has no fresh information about a replica."""
-    primary, is_in_progress = _sentinel_view()
-    if primary == machine.redis_address and not is_in_progress:
-        redis("-p", "26379", "SENTINEL", "FAILOVER", SERVICE)
-    # Sentinel demotes the old primary only after all sentinels have had time to learn of the new one.
-    if primary == machine.redis_address or is_in_progress or redis_info()["role"] == "master":
-        return "the failover has not ended"
-    for url in others:
-        if _primary(url)[0] == machine.redis_address:
-            return f"{url} still uses the Redis of this host"
-    return _replicas_obstacle(machine, others[0])
-
-
 def _in_sync_obstacle(machine: Machine, others: list[str]) -> str:
     is_awaited = any(machine.redis_address in _primary(url)[1]["in_sync"] for url in others)
     return "writes still wait for the Redis of this host" if is_awaited else ""
@@ -128,12 +88,4 @@ def _leader_obstacle(machine: Machine, others: list[str]) -> str:
 
 
 def _own_redis_obstacle(machine: Machine) -> str:
-    if not machine.has_redis:
-        return ""
-    if machine.is_in_group:
-        return group_roles.sync_obstacle(machine.url, machine.redis_address)
-    redis("-p", "26379", "PING")
-    address, view = _primary(machine.url)
-    if machine.redis_address not in (address, *view["in_sync"]):
-        return "its Redis is not in sync with the primary"
-    return str(view["risks"].get("replica_joining", ""))
+    return group_roles.sync_obstacle(machine.url, machine.redis_address) if machine.is_in_group else ""

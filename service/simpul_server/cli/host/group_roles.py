@@ -14,7 +14,7 @@ _COMPLETE_STATES = ("primary", "in_sync")
 
 def replicas_obstacle(machine: Machine, url: str) -> str:
     """Writes need a primary and a replica on other hosts."""
-    complete = {address for address, server in _servers(url).items() if server["state"] in _COMPLETE_STATES}
+    complete = {address for address, server in servers(url).items() if server["state"] in _COMPLETE_STATES}
     if len(complete - {machine.redis_address}) < 2:
         return "Redis would be left without a replica that is in sync, and would refuse writes"
     return ""
@@ -22,7 +22,7 @@ def replicas_obstacle(machine: Machine, url: str) -> str:
 
 def sync_obstacle(url: str, address: str) -> str:
     """Whether the server at `address` is the primary, or in sync with it."""
-    server = _servers(url).get(address)
+    server = servers(url).get(address)
     if server is None:
         return f"REDIS_URL of {url} does not name {address}"
     if server["state"] in (*_COMPLETE_STATES, "backup"):
@@ -33,7 +33,7 @@ def sync_obstacle(url: str, address: str) -> str:
 def fail_over(machine: Machine, others: list[str], *, request_id: str) -> str:
     """Requests a failover while this host has the primary. Calls with the same `request_id` cause only one."""
     for url in others:
-        primaries = [address for address, server in _servers(url).items() if server["state"] == "primary"]
+        primaries = [address for address, server in servers(url).items() if server["state"] == "primary"]
         if machine.redis_address in primaries:
             Node(*others).post("/cluster/fail-over", request_id=request_id)
         if machine.redis_address in primaries or not primaries:
@@ -42,5 +42,5 @@ def fail_over(machine: Machine, others: list[str], *, request_id: str) -> str:
     return replicas_obstacle(machine, others[0])
 
 
-def _servers(url: str) -> dict[str, dict[str, Any]]:
+def servers(url: str) -> dict[str, dict[str, Any]]:
     return {server["address"]: server for server in query(url, "/cluster?consistency=strong")["redis_group"]}

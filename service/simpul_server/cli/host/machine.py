@@ -1,6 +1,5 @@
 """This host as `install.sh` of any release has set it up: its settings, its units and its Redis."""
 
-import json
 import os
 import subprocess
 import time
@@ -9,10 +8,10 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Self
 
-from simpul.common.saved_text import unquoted
+from simpul.common.saved_text import NotUnicode, text_of, unquoted
 
 from simpul_server.cli.common import Failure, note
-from simpul_server.cli.host.start_redis import flush
+from simpul_server.cli.host.local_redis import flush, parse_info
 from simpul_server.settings import config, redis_url
 from simpul_server.settings.config import Config
 from simpul_server.settings.definitions import SETTINGS
@@ -36,20 +35,14 @@ class Machine:
         """Reads the node's settings, and makes them the environment of this process, from which requests take the root
         key and the certificate authority. Raises Failure or ConfigError."""
         try:
-            saved = NODE_ENV.read_bytes()
+            saved = settings_in(NODE_ENV)
         except FileNotFoundError:
             raise Failure(f"{NODE_ENV} does not exist: run this on a host that `simpul init` has set up") from None
         except OSError as error:
             raise Failure(f"{NODE_ENV} cannot be read ({error.strerror}): run this as root") from None
         for name in ("SIMPUL_KEY", "SIMPUL_KEY_FILE", *(setting.env for setting in SETTINGS)):
             os.environ.pop(name, None)
-        if (encoding := json.detect_encoding(saved)) != "utf-8":
-            lost = "its first line" if encoding == "utf-8-sig" else "it"
-            note(f"save {NODE_ENV} as UTF-8 without a byte order mark: systemd cannot read {lost} as it is")
-        for line in saved.decode(encoding, "replace").splitlines():  # a comment may have any encoding
-            name, equals, value = line.partition("=")
-            if equals and name.strip().isidentifier():
-                os.environ[name.strip()] = unquoted(value.strip())
+        os.environ.update(saved)
         return cls(config.load(), REDIS_CLI.exists())
 
     @property
@@ -74,11 +67,32 @@ class Machine:
         return self.has_redis and redis_url.parse(self.settings.redis_url).topology is redis_url.Topology.GROUP
 
     @property
-    def redis_units(self) -> tuple[str, ...]:
-        """In the order in which they start."""
-        if not self.has_redis:
-            return ()
-        return ("simpul-redis",) if self.is_in_group else ("simpul-redis", "simpul-sentinel")
+    def redis_hosts(self) -> list[str]:
+        """The hosts that REDIS_URL names."""
+        return [redis_url.split(seed)[0] for seed in redis_url.parse(self.settings.redis_url).seeds]
+
+
+def read_node_env(path: Path) -> str:
+    """Raises Failure or OSError."""
+    try:
+        return text_of(path.read_bytes())
+    except NotUnicode as error:
+        raise Failure(f"{path} cannot be read: {error}. Save it as UTF-8") from None
+
+
+def settings_in(path: Path) -> dict[str, str]:
+    """The variables of a node.env. It warns of everything that systemd would skip. Raises Failure or OSError."""
+    text = read_node_env(path)
+    if text.encode() != path.read_bytes():
+        note(f"save {path} as UTF-8 without a byte order mark: systemd skips its first line, or all lines")
+    settings = {}
+    for number, line in enumerate(map(str.strip, text.split("\n")), 1):
+        name, equals, value = line.partition("=")
+        if equals and name.strip().isidentifier():
+            settings[name.strip()] = unquoted(value.strip())
+        elif line and not line.startswith(("#", ";")):
+            note(f"line {number} of {path} is skipped, because it is not NAME=VALUE")
+    return settings
 
 
 def run(*command: str | Path, timeout_s: float | None = None) -> str:
@@ -99,39 +113,34 @@ def run(*command: str | Path, timeout_s: float | None = None) -> str:
 
 
 def redis(*words: str) -> str:
-    """Sends a command to this host's Redis. With `-p 26379`, to its sentinel. Raises Failure."""
+    """Sends a command to this host's Redis. With `-h ADDRESS`, to that of another host. Raises Failure."""
     return run(REDIS_CLI, "-e", *words, timeout_s=_REDIS_TIMEOUT_S)
 
 
 def redis_info(*options: str) -> dict[str, str]:
-    return dict(line.partition(":")[::2] for line in redis(*options, "INFO").splitlines())
+    return parse_info(redis(*options, "INFO"))
 
 
 def unit_property(unit: str, name: str) -> str:
     return run("systemctl", "show", "--value", f"--property={name}", unit)
 
 
+def is_running(unit: str) -> bool:
+    return unit_property(unit, "ActiveState") not in ("inactive", "failed")
+
+
 def replace_file(path: Path, content: bytes, mode: int = 0o644) -> None:
-    """Writes a file in one step, which a power cut does not undo."""
+    """Writes a file in one step, which a power cut does not undo. A file that exists keeps its owner."""
     scratch = path.with_suffix(".new")
     scratch.touch(mode=0o600)
     scratch.write_bytes(content)
     scratch.chmod(mode)
+    if path.exists():
+        replaced = path.stat()
+        os.chown(scratch, replaced.st_uid, replaced.st_gid)
     flush(scratch)
     scratch.replace(path)
     flush(path.parent)
-
-
-def tolerate_failed_snapshots() -> None:
-    """Sets what `simpul init` up to 0.6.0 did not. By default Redis refuses writes and Sentinel's PING after a failed
-    snapshot, although the append-only file has all data."""
-    setting = "stop-writes-on-bgsave-error"
-    try:
-        if redis_info()["aof_enabled"] == "1" and redis("CONFIG", "GET", setting).endswith("yes"):
-            redis("CONFIG", "SET", setting, "no")
-            redis("CONFIG", "REWRITE")
-    except Failure as failure:
-        note(f"add `{setting} no` to redis.conf, or a failed snapshot will stop writes: {failure.message}")
 
 
 def wait_for(obstacle: Callable[[], str], timeout_s: float) -> str:

@@ -16,14 +16,16 @@ import click
 
 from simpul_server.cli.common import Failure, Misuse
 from simpul_server.cli.host import backups, safety
+from simpul_server.cli.host.local_redis import flush
 from simpul_server.cli.host.machine import Machine, run, wait_for
-from simpul_server.cli.host.redis_upgrade import upgrade_redis
 from simpul_server.cli.scripts import activation_warning
+from simpul_server.migrations.hosts import old_hosts, redis_settings, start_command
 from simpul_server.store.lua_build.bundle import shipped
 
 CURRENT = Path("/opt/simpul")
 RELEASES = Path("/opt/simpul-releases")
 PREVIOUS = RELEASES / "previous"
+_RUN_THE_SCRIPT = "run upgrade.sh of the new release, which installs the program for this command"
 
 
 class _NodeExited(Exception):
@@ -31,35 +33,86 @@ class _NodeExited(Exception):
 
 
 def upgrade(machine: Machine, wait_s: float, *, force: bool) -> None:
-    """Switches to the release that runs this command."""
-    release = Path(sys.prefix).resolve()
-    if release.parent != RELEASES.resolve() or release == CURRENT.resolve():
-        raise Misuse("run upgrade.sh of the new release, which installs it and then calls this command")
+    """Switches to the release that runs this command, while the other nodes keep serving."""
+    release = own_release()
+    if release == CURRENT.resolve():
+        raise Misuse(_RUN_THE_SCRIPT)
+    old_hosts.require_no_sentinel(machine)
+    old_hosts.require_rolling_upgrade(machine, CURRENT)
     _require_readable_data(machine, release)
+    if not force:
+        safety.require_other_voters(machine)
+    _make_redis_safe(machine)
     _switch(machine, release, wait_s, force=force)
-    if machine.has_redis:
-        upgrade_redis(machine)
-    backups.schedule(machine, keep_disabled=True)
-    for folder in RELEASES.resolve().iterdir():
-        if (folder / "pyvenv.cfg").exists() and folder.resolve() not in (release, PREVIOUS.resolve()):
-            shutil.rmtree(folder)
+    _complete(machine, release)
     click.echo(_next_step(machine))
+
+
+def prepare(machine: Machine) -> None:
+    """The first step of an upgrade for which all nodes stop."""
+    _require_upgradable(machine, own_release())
+    click.echo(f"{machine.name} is prepared. When all hosts are, stop all nodes.")
+
+
+def switch(machine: Machine) -> None:
+    """The second step. It does not start the node, which could not become ready without the others."""
+    release = own_release()
+    safety.require_stopped_nodes(machine)
+    _require_upgradable(machine, release)
+    link_stopped_node(machine, release)
+    click.echo(f"{machine.name} is switched. When all hosts are, start all nodes.")
 
 
 def rollback(machine: Machine, wait_s: float, *, force: bool) -> None:
     if not PREVIOUS.exists():
         raise Failure("this host has no previous release: it was never upgraded with upgrade.sh")
+    old_hosts.require_rolling_rollback(PREVIOUS)
     _require_readable_data(machine, PREVIOUS.resolve())
     _switch(machine, PREVIOUS.resolve(), wait_s, force=force)
 
 
+def own_release() -> Path:
+    """The release that runs this command. Raises Misuse unless upgrade.sh has installed it."""
+    release = Path(sys.prefix).resolve()
+    if release.parent != RELEASES.resolve():
+        raise Misuse(_RUN_THE_SCRIPT)
+    return release
+
+
+def link_stopped_node(machine: Machine, release: Path) -> None:
+    """Makes the node use this release from its next start on."""
+    _remember(_current_release(), release)
+    _link(CURRENT, release)
+    _complete(machine, release)
+
+
+def _require_upgradable(machine: Machine, release: Path) -> None:
+    old_hosts.require_no_sentinel(machine)
+    _require_readable_data(machine, release)
+    _make_redis_safe(machine)
+
+
+def _make_redis_safe(machine: Machine) -> None:
+    """This precedes the node's stop, because the new node would not become ready on a Redis with a risk."""
+    if machine.is_in_group:
+        redis_settings.update_servers(machine)
+        start_command.install()
+
+
+def _complete(machine: Machine, release: Path) -> None:
+    """Installs the backup timer, and deletes the releases that are no longer needed."""
+    backups.schedule(machine, keep_disabled=True)
+    old_hosts.report_old_backup_job()
+    for folder in sorted(RELEASES.resolve().iterdir(), key=Path.is_symlink, reverse=True):
+        if (folder / "pyvenv.cfg").exists() and folder.resolve() not in (release, PREVIOUS.resolve()):
+            if folder.is_symlink():
+                folder.unlink()
+            else:
+                shutil.rmtree(folder)
+
+
 def _require_readable_data(machine: Machine, release: Path) -> None:
     """Refuses a release that could never become ready."""
-    if machine.is_in_group and not any(release.glob("lib/*/site-packages/simpul_server/store/topology/group.py")):
-        raise Failure(
-            f"there is no way back to the release in {release}: it cannot read the Raft log of a cluster that has used "
-            "a replication group. Nothing was changed"
-        )
     for file in release.glob("lib/*/site-packages/simpul_server/_lua/layout.toml"):
         readable, layout = max(tomllib.loads(file.read_text(encoding="utf-8"))["reads"]), _data_layout(machine)
         if layout > readable:
@@ -96,9 +149,14 @@ def _switch(machine: Machine, release: Path, wait_s: float, *, force: bool) -> N
             f"{machine.name} did not become ready after the switch: {problem}. The former release {outcome}. "
             "See journalctl -u simpul"
         )
-    if not PREVIOUS.exists() or PREVIOUS.resolve() == release or _code_of(former) != _code_of(release):
-        _link(PREVIOUS, former)  # a repeated upgrade must not displace the release that a rollback needs
+    _remember(former, release)
     click.echo(f"{machine.name} is ready with {run(CURRENT / 'bin/simpul', 'version')}")
+
+
+def _remember(former: Path, release: Path) -> None:
+    """A repeated upgrade must not displace the release that a rollback needs."""
+    if not PREVIOUS.exists() or PREVIOUS.resolve() == release or _code_of(former) != _code_of(release):
+        _link(PREVIOUS, former)
 
 
 def _code_of(release: Path) -> set[bytes]:
@@ -110,8 +168,11 @@ def _code_of(release: Path) -> set[bytes]:
 
 def _current_release() -> Path:
     if not CURRENT.is_symlink():
+        first = RELEASES / "first"
         try:
-            CURRENT.symlink_to(CURRENT.rename(RELEASES / "first"))
+            if CURRENT.exists():  # an interrupted attempt may have moved it already
+                CURRENT.rename(first)
+            CURRENT.symlink_to(first)
         except OSError as error:
             raise Failure(f"{CURRENT} cannot be moved to {RELEASES}: {error.strerror}") from None
     return CURRENT.resolve()
@@ -122,6 +183,7 @@ def _link(link: Path, target: Path) -> None:
     scratch.unlink(missing_ok=True)
     scratch.symlink_to(target)
     scratch.replace(link)
+    flush(link.parent)
 
 
 def _restart_with(machine: Machine, release: Path, wait_s: float) -> str:

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from simpul_server.cli.common import Failure, note
-from simpul_server.cli.host.machine import Machine, wait_for
+from simpul_server.cli.host.machine import Machine, is_running, wait_for
 from simpul_server.cli.node_requests import Node, NodeAway, Refusal
 
 QUERY_TIMEOUT_S = 3.0
@@ -64,6 +64,17 @@ def node_obstacle(machine: Machine) -> str:
 def require_other_voters(machine: Machine) -> None:
     if obstacle := wait_for(lambda: voters_obstacle(machine), _SETTLE_S):
         raise Failure(f"{machine.name} must not stop now: {obstacle}. Nothing was changed")
+
+
+def require_stopped_nodes(machine: Machine) -> None:
+    if is_running("simpul"):
+        raise Failure(f"the node of {machine.name} still runs. Stop all nodes first. Nothing was changed")
+    for url in dict.fromkeys(machine.settings.known_urls):
+        try:
+            query(url, "/livez")
+        except Failure:
+            continue
+        raise Failure(f"the node at {url} still runs. Stop all nodes first. Nothing was changed")
 
 
 @contextmanager
