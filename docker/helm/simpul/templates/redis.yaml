@@ -57,11 +57,6 @@ spec:
                   fieldPath: metadata.name
             - name: REDIS_HOSTS
               value: {{ include "simpul.redisHosts" . }}
-            {{- if $isGroup }}
-            # For the scripts in docker/helm.
-            - name: REDIS_FAILOVER
-              value: simpul
-            {{- end }}
             - name: REDIS_SETTINGS
               value: {{ merge (dict "maxmemory" .Values.redis.maxmemory "appendfsync" (include "simpul.appendfsync" .)) .Values.redis.settings | toJson | quote }}
             {{- if include "simpul.isIPv6" . }}

@@ -55,9 +55,7 @@ def claim_volume(pod: Pod) -> None:
 
 def run_group_server(pod: Pod) -> None:
     claim_volume(pod)
-    conf = pod.write_conf(volume_marks.GROUP_CONF)
-    (pod.folder / volume_marks.PRIMARY_MARK).unlink(missing_ok=True)
-    command = pod.setup.group_command(pod.folder, conf)
+    command = pod.setup.group_command(pod.folder, pod.write_conf(volume_marks.GROUP_CONF))
     os.execv(command[0], command)  # noqa: S606
 
 

@@ -9,8 +9,6 @@ GROUP_CONF = "group.conf"
 """The configuration of a pod in a group. Its volume may have missed writes, which only the nodes can tell."""
 RESTORE_MARK = "restore-unfinished"
 """Every volume has it while a restore changes any. Otherwise the newer data of one would overwrite the snapshot."""
-PRIMARY_MARK = "was-primary"
-"""A restore leaves it with the previous data of the primary, which is the data that undoes the restore."""
 
 
 def why_blocked(folder: Path, *, is_group: bool) -> str:
@@ -18,7 +16,7 @@ def why_blocked(folder: Path, *, is_group: bool) -> str:
     if (folder / RESTORE_MARK).exists():
         return (
             "A restore of this volume has not finished. Repeat docker/helm/restore-redis: "
-            "docs/operate/kubernetes-backup.md#restore-a-replication-group"
+            "docs/operate/kubernetes-backup.md#an-interrupted-restore"
         )
     if not is_group and (folder / GROUP_CONF).exists():
         return (
