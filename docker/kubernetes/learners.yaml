@@ -43,11 +43,14 @@ spec:
                 fieldRef:
                   fieldPath: status.podIP
             - name: SELF_URL
-              value: http://$(POD_IP):8001
+              value: https://$(POD_IP):8001
             - name: SIMPUL_JOIN
-              value: http://simpul:8001
+              value: https://simpul:8001
             - name: SIMPUL_LEAVE
               value: "1"
+            # For `simpul queue`, `lock` and `cache` in this pod.
+            - name: SIMPUL_URL
+              value: $(SIMPUL_JOIN)
           ports:
             - name: http
               containerPort: 8001
@@ -59,12 +62,14 @@ spec:
             httpGet:
               path: /readyz
               port: http
+              scheme: HTTPS
             periodSeconds: 2
             timeoutSeconds: 2
           livenessProbe:
             httpGet:
               path: /livez
               port: http
+              scheme: HTTPS
             # Time for a start on a busy machine. A startup probe here would conflict with one that an overlay adds,
             # because Kubernetes refuses a merged probe with two handlers.
             initialDelaySeconds: 120
@@ -92,8 +97,14 @@ spec:
               mountPath: /data
             - name: tmp
               mountPath: /tmp
+            - name: tls
+              mountPath: /tls
+              readOnly: true
       volumes:
         - name: data
           emptyDir: {}
         - name: tmp
           emptyDir: {}
+        - name: tls
+          secret:
+            secretName: simpul-tls

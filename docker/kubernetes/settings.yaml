@@ -9,8 +9,10 @@ data:
   METRICS_PORT: "9001"
   # The node's folder is in the volume /data, which belongs to root.
   SIMPUL_DATA: /data/simpul
-  # Requests travel in clear text between pods, unless the network or a service mesh encrypts them.
-  SIMPUL_TLS_BY_PROXY: "1"
+  # The files of the Secret `simpul-tls`.
+  SIMPUL_TLS_CERT: /tls/tls.crt
+  SIMPUL_TLS_KEY: /tls/tls.key
+  SIMPUL_TLS_NODES_CA: /tls/ca.crt
   # Names by which clients in the same namespace and in others reach the service.
   SIMPUL_HOSTS: simpul,simpul.default,simpul.default.svc,simpul.default.svc.cluster.local
 ---

@@ -84,10 +84,13 @@ spec:
                 fieldRef:
                   fieldPath: metadata.namespace
             - name: SELF_URL
-              value: http://$(NODE_ID).simpul-voters.$(NAMESPACE).svc:8001
+              value: https://$(NODE_ID).simpul-voters.$(NAMESPACE).svc:8001
             - name: PEERS
               value: >-
-                http://simpul-0.simpul-voters.$(NAMESPACE).svc:8001,http://simpul-1.simpul-voters.$(NAMESPACE).svc:8001,http://simpul-2.simpul-voters.$(NAMESPACE).svc:8001
+                https://simpul-0.simpul-voters.$(NAMESPACE).svc:8001,https://simpul-1.simpul-voters.$(NAMESPACE).svc:8001,https://simpul-2.simpul-voters.$(NAMESPACE).svc:8001
+            # For `simpul queue`, `lock` and `cache` in this pod.
+            - name: SIMPUL_URL
+              value: $(SELF_URL)
           ports:
             - name: http
               containerPort: 8001
@@ -99,6 +102,7 @@ spec:
             httpGet:
               path: /readyz
               port: http
+              scheme: HTTPS
             # The same wait, because Kubernetes may ignore minReadySeconds in a rollout with the policy Parallel.
             initialDelaySeconds: 40
             periodSeconds: 2
@@ -107,6 +111,7 @@ spec:
             httpGet:
               path: /livez
               port: http
+              scheme: HTTPS
             # Time for a start on a busy machine. A startup probe here would conflict with one that an overlay adds,
             # because Kubernetes refuses a merged probe with two handlers.
             initialDelaySeconds: 120
@@ -134,9 +139,15 @@ spec:
               mountPath: /data
             - name: tmp
               mountPath: /tmp
+            - name: tls
+              mountPath: /tls
+              readOnly: true
       volumes:
         - name: tmp
           emptyDir: {}
+        - name: tls
+          secret:
+            secretName: simpul-tls
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,4 +1,4 @@
-# Workers of your own program. Replace the image and the module; docs/operate/workers.md makes the Secret.
+# Workers of your own program. Replace the image and the module; docs/operate/kubernetes.md#workers-and-other-clients makes the Secret.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -30,13 +30,17 @@ spec:
           command: [simpul, worker, shop, --processes, "4", --health, "0.0.0.0:8080"]
           env:
             - name: SIMPUL_URL
-              value: http://simpul:8001
+              value: https://simpul:8001
+            # This replaces the CA file for all TLS connections of the program. If yours calls other services, delete
+            # the variable, and write Simpul(tls="/etc/simpul/ca.crt").
+            - name: SSL_CERT_FILE
+              value: /etc/simpul/ca.crt
             - name: SIMPUL_KEY
               valueFrom:
                 secretKeyRef:
                   name: shop-worker
                   key: key
-            # --stop-timeout, just below the grace period. Workers before 0.12.0 ignore the variable, but refuse the flag.
+            # --stop-timeout, just below the grace period.
             - name: SIMPUL_WORKER_STOP_TIMEOUT
               value: "320"
           ports:
@@ -70,3 +74,15 @@ spec:
             allowPrivilegeEscalation: false
             capabilities:
               drop: [ALL]
+          volumeMounts:
+            - name: simpul-ca
+              mountPath: /etc/simpul
+              readOnly: true
+      volumes:
+        # Only the CA's certificate, and not the nodes' private key.
+        - name: simpul-ca
+          secret:
+            secretName: simpul-tls
+            items:
+              - key: ca.crt
+                path: ca.crt

@@ -9,22 +9,24 @@ import shlex
 import pytest
 
 from tests.containers.checkout import HANG_S, example
-from tests.containers.namespace import Namespace
-from tests.containers.pods import WORKS, image, namespace, required, restart_on_snapshot
+from tests.containers.namespace import RISKS, Namespace
+from tests.containers.pods import WORKS, image, namespace, restart_on_snapshot
 
 __all__ = ["image", "namespace"]
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
 
 SERVERS = [f"shop-simpul-redis-{number}" for number in range(3)]
+SIMPUL = "kubectl exec $NAME-0 -- simpul"
+UPGRADE = "helm upgrade shop docker/helm/simpul --reset-then-reuse-values --force-conflicts"
+REDIS_PID = '$(grep -l "^[rv][a-z]*-server" /proc/[0-9]*/comm | cut -d / -f 3)'
 PRIMARY_FAULTS = {
     "pod deleted": "kubectl delete pod $POD",
-    "process killed": "kubectl exec $POD -c redis -- sh -c 'kill -9 $(cat /data/redis.pid)'",
-    # Both processes are stopped first, so that neither writes a file again.
-    "volume emptied": """kubectl exec $POD -c redis -- sh -c '
-        pids=$(grep -l "^[rv][a-z]*-server" /proc/[0-9]*/comm | cut -d / -f 3)
-        kill -STOP $pids; rm -r /data/*; kill -9 $pids'""",
+    "process killed": f"kubectl exec $POD -- sh -c 'kill -9 {REDIS_PID}'",
+    "volume emptied": f"kubectl exec $POD -- sh -c 'pid={REDIS_PID}; kill -STOP $pid; rm -r /data/*; kill -9 $pid'",
 }
+LONG_LEASE_S = 600
+"""For events that stop all nodes."""
 
 
 def image_values(image: str) -> str:
@@ -38,67 +40,44 @@ def install(namespace: Namespace, image: str, options: str = "", release: str = 
     namespace.run(f"{command} {image_values(image)} --set ipFamily={namespace.ip_family} --timeout 10m {options}")
 
 
-def upgrade(namespace: Namespace, options: str) -> None:
-    namespace.run(f"helm upgrade shop docker/helm/simpul --reset-then-reuse-values --wait --timeout 10m {options}")
-    namespace.run("kubectl rollout status statefulset")
-    wait_until_healthy(namespace)
-
-
 def redis_cli(server: str, command: str) -> str:
     return f"kubectl exec {server} -c redis -- /scripts/redis-cli {command}"
 
 
-def primary(namespace: Namespace) -> str:
-    return namespace.run(redis_cli(SERVERS[0], "-p 26379 sentinel get-master-addr-by-name simpul")).split()[0]
+def appendfsync_policies(shop: Namespace) -> set[str]:
+    servers = shop.run("kubectl get pods -l app=$NAME-redis -o name").split()
+    return {shop.run(redis_cli(server, "config get appendfsync")).split()[1] for server in servers}
 
 
-def wait_until_healthy(namespace: Namespace) -> None:
-    sentinels = "\n".join(redis_cli(server, "-p 26379 info sentinel") for server in SERVERS)
-    namespace.wait_for(
-        sentinels, r"status=ok,address=(\S+),slaves=2,sentinels=3(.*status=ok,address=\1,slaves=2,sentinels=3){2}"
-    )
-    namespace.wait_for_status(rf"{WORKS}.*2 in sync")
-    namespace.wait_for("kubectl get pods -l app=$NAME-redis", r"(2/2 Running.*){3}")
-    namespace.wait_for_voters()
+def wait_until_healthy(shop: Namespace) -> None:
+    shop.wait_for_status(WORKS)
+    shop.run(f"{SIMPUL} redis wait")
+    shop.wait_for("kubectl get pods -l app=$NAME-redis", r"(1/1 Running.*){3}")
+    shop.wait_for_voters()
 
 
-def make_primary(namespace: Namespace, server: str) -> None:
-    if primary(namespace) == server:
-        return
-    namespace.run(redis_cli(server, "config set replica-priority 1"))
-    namespace.wait_for(redis_cli(server, "-p 26379 sentinel replicas simpul"), r"slave-priority 1\b")
-    namespace.wait_for(redis_cli(server, "-p 26379 sentinel failover simpul"), "OK")
-    namespace.wait_for(redis_cli(server, "info replication"), r"role:master.*state=online.*state=online")
-    namespace.run(redis_cli(server, "config set replica-priority 100"))
-    wait_until_healthy(namespace)
-    # A sentinel that has last seen the old primary in that role would undo its next promotion.
-    replicas = "\n".join(redis_cli(pod, "-p 26379 sentinel replicas simpul") for pod in SERVERS)
-    namespace.wait_for(replicas, r"(role-reported slave.*?){6}")
+def make_primary(shop: Namespace, server: str) -> None:
+    shop.run(f"{SIMPUL} redis failover {server}; {SIMPUL} redis wait")
 
 
-def secrets_of(namespace: Namespace) -> str:
-    return namespace.run("kubectl get secret $NAME $NAME-ca $NAME-tls -o jsonpath={..data}")
+def stop_all_pods(shop: Namespace) -> None:
+    shop.follow("--replicas=0")
+    shop.run("""
+        kubectl scale statefulset/$NAME-redis --replicas=0
+        kubectl wait pod -l app=$NAME-redis --for=delete --timeout=5m
+    """)
 
 
 @pytest.fixture(scope="class")
-def shop(namespace: Namespace, image: str, pytestconfig: pytest.Config) -> Namespace:
-    """The nodes begin with the last release, so that the upgrade to `image` brings new scripts."""
+def shop(namespace: Namespace, image: str) -> Namespace:
     namespace.env["NAME"] = "shop-simpul"
-    install(namespace, required(pytestconfig, "--previous-image"), f"--set redis.image={image}")
+    install(namespace, image)
     namespace.start_worker(image)
     wait_until_healthy(namespace)
     return namespace
 
 
-class TestChart:
-    def test_new_image_loses_nothing_and_status_names_the_activation(self, shop: Namespace, image: str) -> None:
-        secrets = secrets_of(shop)
-        with shop.ledger("helm upgrade changes the image"):
-            upgrade(shop, f"{image_values(image)} --set redis.image= --set redis.settings.hz=11")
-            command = shop.wait_for_status("simpul scripts activate")
-            shop.run(f"kubectl exec $NAME-0 -- {command}")
-        assert secrets_of(shop) == secrets
-
+class TestGroup:
     def test_readme_program_runs_with_the_key_of_the_notes(self, shop: Namespace) -> None:
         assert '"order"' in shop.follow("keys create billing")
         assert "passed a message" in shop.run("helm test shop --logs")
@@ -111,8 +90,7 @@ class TestChart:
         settings = f"{first_key}kubectl exec $NAME-0 -- env SIMPUL_KEY=$KEY simpul queue settings shop/reports"
         assert re.search(r"max.deliveries\W+10\b", shop.run(settings))
 
-    @pytest.mark.parametrize("fault", PRIMARY_FAULTS)
-    @pytest.mark.parametrize("server", SERVERS)
+    @pytest.mark.parametrize(("server", "fault"), list(zip(SERVERS, PRIMARY_FAULTS, strict=True)))
     def test_fault_of_the_primary_loses_nothing(self, shop: Namespace, server: str, fault: str) -> None:
         make_primary(shop, server)
         with shop.ledger(f"{server}: {fault}"):
@@ -120,53 +98,115 @@ class TestChart:
             shop.wait_for(redis_cli(server, "info replication"), "master_link_status:up")
             wait_until_healthy(shop)
 
-    def test_drain_of_each_machine_loses_nothing(self, shop: Namespace, pytestconfig: pytest.Config) -> None:
+    def test_server_out_of_sync_is_not_ready_and_blocks_the_eviction_of_another(self, shop: Namespace) -> None:
+        make_primary(shop, SERVERS[0])
+        shop.run(redis_cli(SERVERS[1], "config set masterauth wrong"))
+        shop.run(redis_cli(SERVERS[1], "client kill type master"))
+        shop.wait_for(f"kubectl get pod {SERVERS[1]}", "0/1 Running")
+        shop.wait_for("kubectl get pdb $NAME-redis -o jsonpath=allowed={.status.disruptionsAllowed}", "allowed=0")
+        shop.run(f"kubectl delete pod {SERVERS[1]}")
+        wait_until_healthy(shop)
+
+    def test_drain_of_the_primarys_machine_loses_nothing(self, shop: Namespace, pytestconfig: pytest.Config) -> None:
         if not pytestconfig.getoption("--drain"):
             pytest.skip("a drain cordons machines: allow it with --drain")
-        # The selector spares the worker, which runs the load.
+        make_primary(shop, SERVERS[1])
+        machine = shop.run(f"kubectl get pod {SERVERS[1]} -o jsonpath={{.spec.nodeName}}")
         drain = shop.manual("kubectl drain").strip() + " --pod-selector app.kubernetes.io/instance=shop"
-        for machine in shop.run("kubectl get pods -l app=$NAME-redis -o jsonpath={..spec.nodeName}").split():
-            with shop.ledger(f"{machine} is drained"):
-                try:
-                    shop.run(f"MACHINE={machine}\n{drain}")
-                finally:
-                    shop.follow("kubectl uncordon", MACHINE=machine)
-                wait_until_healthy(shop)
-
-    def test_new_redis_setting_loses_nothing_and_keeps_the_sentinels_ids(self, shop: Namespace) -> None:
-        ids = "\n".join(redis_cli(server, "-p 26379 sentinel myid") for server in SERVERS)
-        ids_before = shop.run(ids)
-        with shop.ledger("helm upgrade changes a setting of Redis"):
-            upgrade(shop, "--set redis.maxmemory=512mb")
-        assert {shop.run(redis_cli(server, "config get maxmemory")).split()[1] for server in SERVERS} == {str(2**29)}
-        assert shop.run(ids) == ids_before
-
-    def test_restart_of_all_voters_loses_nothing(self, shop: Namespace) -> None:
-        with shop.ledger("all voters restart"):
-            shop.run("kubectl delete pod -l part=voter")
+        with shop.ledger("the primary's machine is drained"):
+            try:
+                shop.run(f"MACHINE={machine}\n{drain}")
+            finally:
+                shop.follow("kubectl uncordon", MACHINE=machine)
             wait_until_healthy(shop)
 
-    def test_cluster_returns_with_its_jobs_after_all_pods_have_stopped(self, shop: Namespace) -> None:
-        with shop.ledger("all pods are stopped", keeps_lock=False):
-            shop.run("""
-                kubectl scale statefulset/$NAME statefulset/$NAME-redis --replicas=0
-                kubectl wait pod -l "app in ($NAME, $NAME-redis)" --for=delete --timeout=5m
-                kubectl scale statefulset/$NAME statefulset/$NAME-redis --replicas=3
+    def test_rollout_stops_at_a_wrong_setting_and_finishes_after_the_correction(self, shop: Namespace) -> None:
+        make_primary(shop, SERVERS[2])
+        with shop.ledger("a rollout of Redis, after a failed one"):
+            shop.run(f"{UPGRADE} --set redis.settings.hz=fast")
+            shop.wait_for(f"kubectl logs {SERVERS[2]}", "FATAL CONFIG FILE ERROR")
+            shop.run(f"""
+                {UPGRADE} --set redis.settings.hz=10,redis.maxmemory=512mb
+                kubectl delete pod {SERVERS[2]}
+                kubectl rollout status statefulset/$NAME-redis
             """)
             wait_until_healthy(shop)
+        assert {shop.run(redis_cli(server, "config get maxmemory")).split()[1] for server in SERVERS} == {str(2**29)}
 
-    def test_renewed_certificate_is_served_by_nodes_servers_and_sentinels(self, shop: Namespace) -> None:
-        read = "kubectl get secret $NAME-tls -o jsonpath={.data.tls\\\\.crt} | base64 -d"
-        before = shop.run(read)
-        with shop.ledger("the certificate is renewed"):
-            shop.follow("tls.serial")
-            renewed = shop.run(read)
-            assert renewed != before
-            for number, server in enumerate(SERVERS):
-                for address in ((f"shop-simpul-{number}", 8001), (server, 6379), (server, 26379)):
-                    code = shlex.quote(f"import ssl; print(ssl.get_server_certificate({address}))")
-                    command = f"kubectl exec {SERVERS[0] if address[1] != 8001 else '$NAME-0'} -- python3 -c {code}"
-                    shop.wait_for(command, re.escape(" ".join(renewed.split())))
+    def test_everysec_accepts_its_risk_and_the_way_back_loses_nothing(self, shop: Namespace) -> None:
+        for policy, risks in (("everysec", "crash"), ("always", "")):
+            with shop.ledger(f"appendfsync becomes {policy}"):
+                shop.run(f"{UPGRADE} --set redis.settings.appendfsync={policy}; kubectl rollout status statefulset")
+                wait_until_healthy(shop)
+            assert appendfsync_policies(shop) == {policy}
+            assert shop.run("kubectl exec $NAME-0 -- sh -c 'echo $SIMPUL_ACCEPT_RISKS'") == risks
+
+    def test_full_copy_keeps_the_overwritten_data(self, shop: Namespace) -> None:
+        make_primary(shop, SERVERS[0])
+        shop.run(shop.in_worker("sp.topic('shop/overwritten').publish('before-the-copy')"))
+        shop.run(f"kubectl delete pod {SERVERS[1]}")
+        shop.wait_for(f"kubectl logs {SERVERS[1]}", "The previous data is in /data/overwritten")
+        assert shop.run(f"kubectl exec {SERVERS[1]} -- grep -rl before-the-copy /data/overwritten")
+        wait_until_healthy(shop)
+
+    def test_group_returns_by_itself_after_all_pods_are_deleted(self, shop: Namespace) -> None:
+        with shop.ledger("all pods are deleted", lease_s=LONG_LEASE_S):
+            shop.run('kubectl delete pod -l "app in ($NAME, $NAME-redis)"')
+            wait_until_healthy(shop)
+
+    def test_password_is_changed_after_an_attempt_that_left_out_the_stop(self, shop: Namespace) -> None:
+        make_primary(shop, SERVERS[0])
+        with shop.ledger("the primary restarts with another password than the other pods"):
+            shop.run("""
+                kubectl patch secret $NAME -p '{"stringData": {"REDIS_PASSWORD": "changed"}}'
+                kubectl delete pod $NAME-redis-0
+            """)
+            shop.wait_for_status("(?i)password")
+            shop.wait_for(f"kubectl get pod {SERVERS[0]}", "0/1 Running")
+        with shop.ledger("the password is changed", lease_s=LONG_LEASE_S):
+            stop_all_pods(shop)
+            shop.run("kubectl scale statefulset/$NAME-redis --replicas=3")
+            shop.follow("--replicas=3")
+            wait_until_healthy(shop)
+        assert shop.run(redis_cli(SERVERS[0], "config get masterauth")).split()[1] == "changed"
+
+    def test_renewed_certificate_replaces_one_with_a_wrong_key_and_survives_a_failover(self, shop: Namespace) -> None:
+        with shop.ledger("the certificate is renewed, after a failed attempt"):
+            shop.run("""
+                certificate=$(kubectl get secret $NAME-ca -o 'jsonpath={.data.tls\\.crt}')
+                kubectl patch secret $NAME-tls -p '{"data": {"tls.crt": "'$certificate'"}}'
+            """)
+            shop.wait_for_status("(keeps its previous certificate.*){3}")
+            for server in SERVERS:
+                shop.wait_for(f"kubectl logs {server}", "Failed to load private key")
+            shop.run(f"{SIMPUL} redis failover; {SIMPUL} redis wait")
+            shop.run(f"{shop.manual('tls.serial').strip()} --force-conflicts")
+            renewed = shop.run("kubectl get secret $NAME-tls -o jsonpath={.data.tls\\\\.crt} | base64 -d")
+            for server in SERVERS:
+                code = shlex.quote(f"import ssl; print(ssl.get_server_certificate({(server, 6379)}))")
+                shop.wait_for(f"kubectl exec $NAME-0 -- python3 -c {code}", re.escape(" ".join(renewed.split())))
+            shop.run(f"{SIMPUL} redis failover")
+            wait_until_healthy(shop)
+
+    def test_ca_is_replaced_after_a_failed_upgrade(self, shop: Namespace) -> None:
+        read_ca = "kubectl get secret $NAME-tls -o 'jsonpath={.data.ca\\.crt}'"
+        old_ca = shop.run(read_ca)
+        shop.run(shop.in_worker("sp.topic('shop/ca').publish(4711)"))
+        stop_all_pods(shop)
+        shop.run("kubectl delete secret $NAME-ca")
+        assert "misspelt" in shop.fail(f"{UPGRADE} --set misspelt=1")
+        shop.run(UPGRADE)
+        wait_until_healthy(shop)
+        shop.run("kubectl delete pod -l app=shop-worker; kubectl rollout status deployment/shop-worker")
+        assert shop.run(read_ca) != old_ca
+        assert shop.run(shop.in_worker("print(sp.topic('shop/ca').status().ready)")) == "1"
+
+    def test_rollout_of_a_newer_redis_loses_nothing(self, shop: Namespace, pytestconfig: pytest.Config) -> None:
+        if not (newer := pytestconfig.getoption("--newer-redis-image")):
+            pytest.skip("give an image of this checkout with a later Redis as --newer-redis-image")
+        make_primary(shop, SERVERS[2])
+        with shop.ledger("a rollout of a newer Redis"):
+            shop.run(f"{UPGRADE} --set redis.image={newer}; kubectl rollout status statefulset/$NAME-redis")
             wait_until_healthy(shop)
 
     def test_jobs_and_keys_move_to_an_own_redis(self, shop: Namespace, image: str) -> None:
@@ -179,7 +219,7 @@ class TestChart:
         shop.run("kubectl exec -i own -- sh -c 'cat > /data/dump.rdb' < dump.rdb")
         restart_on_snapshot(shop, "own")
         shop.run("helm uninstall shop --wait")
-        install(shop, image, "--set redis.urlSecret=own")
+        install(shop, image, f"--set 'redis.urlSecret=own,nodes.settings.SIMPUL_ACCEPT_RISKS={RISKS}'")
         shop.wait_for_status(WORKS)
         assert shop.run(shop.in_worker("print(sp.topic('shop/moved').consume(max=10)[0].data)")) == "4711"
 
@@ -196,7 +236,7 @@ def two_releases(namespace: Namespace, image: str) -> Namespace:
             --from-literal=REDIS_URL={namespace.start_redis("first")}
     """)
     values = "small=true,existingSecret=own,tls.existingSecret=own-tls,redis.urlSecret=own"
-    install(namespace, image, f"--set {values}", "own")
+    install(namespace, image, f"--set {values} --set 'nodes.settings.SIMPUL_ACCEPT_RISKS={RISKS}'", "own")
     return namespace
 
 

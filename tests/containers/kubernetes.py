@@ -116,22 +116,7 @@ def test_namespace_refuses_an_unrestricted_pod(checkout: Checkout) -> None:
 
 def test_base_folder_applies_without_kustomize(checkout: Checkout) -> None:
     checkout.run("kubectl apply --warnings-as-errors -f docker/kubernetes")
-    assert set(create_pods(checkout)) == {"simpul-0", "simpul-learners-0", "redis-0", "shop-worker-0"}
-
-
-def test_trial_gives_redis_a_password_and_a_policy_that_only_nodes_pass(checkout: Checkout) -> None:
-    checkout.run(example(MANUAL, "apply -k docker/kubernetes-overlays/trial"))
-    pods = create_pods(checkout)
-    redis = pods.pop("redis-0")
-    assert set(pods) == {"simpul-0", "simpul-learners-0"}
-    assert redis["spec"]["containers"][0]["args"][-2:] == ["--requirepass", "$(REDISCLI_AUTH)"]
-    password = environment(checkout, redis)["REDISCLI_AUTH"]
-    policy = get(checkout, "networkpolicies")["redis"]["spec"]
-    assert policy["podSelector"]["matchLabels"] == redis["metadata"]["labels"]
-    ((allowed,),) = (rule["from"] for rule in policy["ingress"])
-    for pod in pods.values():
-        assert allowed["podSelector"]["matchLabels"].items() <= pod["metadata"]["labels"].items()
-        assert config.load(environment(checkout, pod)).redis_url == f"redis://:{password}@redis:6379/0"
+    assert set(create_pods(checkout)) == {"simpul-0", "simpul-learners-0", "shop-worker-0"}
 
 
 def test_production_has_tls_separate_voters_and_no_redis(checkout: Checkout) -> None:
@@ -154,18 +139,15 @@ def test_production_has_tls_separate_voters_and_no_redis(checkout: Checkout) -> 
     ]
 
 
-@pytest.mark.parametrize(
-    ("page", "expected"),
-    [
-        ("docs/operate/workers.md", {"SIMPUL_URL": "http://simpul:8001"}),
-        (MANUAL, {"SIMPUL_URL": "https://simpul:8001", "SSL_CERT_FILE": "/etc/simpul/ca.crt"}),
-    ],
-    ids=["plain", "tls"],
-)
-def test_worker_needs_no_config_map_of_the_nodes(checkout: Checkout, page: str, expected: dict[str, str]) -> None:
+@pytest.mark.parametrize("page", ["docs/operate/workers.md", MANUAL])
+def test_worker_has_tls_and_needs_no_config_map_of_the_nodes(checkout: Checkout, page: str) -> None:
     checkout.run(f"WORKER_KEY=simpul_key\n{example(page, 'secret generic shop-worker')}")
-    common = {"SIMPUL_KEY": "simpul_key", "SIMPUL_WORKER_STOP_TIMEOUT": "320"}
-    assert environment(checkout, create_pods(checkout)["shop-worker-0"]) == common | expected
+    assert environment(checkout, create_pods(checkout)["shop-worker-0"]) == {
+        "SIMPUL_URL": "https://simpul:8001",
+        "SSL_CERT_FILE": "/etc/simpul/ca.crt",
+        "SIMPUL_KEY": "simpul_key",
+        "SIMPUL_WORKER_STOP_TIMEOUT": "320",
+    }
 
 
 def test_example_overlay_sets_a_storage_class_a_pull_secret_and_tolerations(checkout: Checkout) -> None:
@@ -178,18 +160,14 @@ def test_example_overlay_sets_a_storage_class_a_pull_secret_and_tolerations(chec
         assert pods[name]["spec"]["tolerations"][0]["key"] == "dedicated"
 
 
-@pytest.mark.parametrize(
-    ("overlay", "edited"),
-    [("trial", "kubernetes"), ("production", "kubernetes"), ("production", "kubernetes-overlays/production")],
-)
-def test_edited_settings_change_the_pod_templates_of_nodes(checkout: Checkout, overlay: str, edited: str) -> None:
+def test_edited_settings_change_the_pod_templates_of_nodes(checkout: Checkout) -> None:
     def apply() -> dict[str, Any]:
-        checkout.run(f"kubectl apply -k docker/kubernetes-overlays/{overlay}")
+        checkout.run("kubectl apply -k docker/kubernetes-overlays/production")
         return {name: found["spec"]["template"] for name, found in get(checkout, "statefulsets,deployments").items()}
 
     before = apply()
     assert apply() == before
-    settings = checkout.folder / "docker" / edited / "settings.yaml"
+    settings = checkout.folder / "docker/kubernetes/settings.yaml"
     original = settings.read_text()
     settings.write_text(original.replace("\ndata:\n", "\ndata:\n  TZ: UTC\n", 1))
     after = apply()

@@ -16,6 +16,9 @@ from tests.containers.checkout import HANG_S, Checkout, example
 from tests.containers.ledger import SHOP, ledger
 
 MANUAL = "docs/operate/kubernetes.md"
+UPGRADE_MANUAL = "docs/operate/kubernetes-upgrade.md"
+RISKS = "crash failover"
+"""Those of the stand-in for a managed Redis. It has no append-only file, so that it starts on a snapshot."""
 
 
 class Namespace(Checkout):
@@ -79,8 +82,8 @@ class Namespace(Checkout):
         kustomization["replicas"][0]["count"] = learners
         file.write_text(yaml.safe_dump(kustomization))
 
-    def start_worker(self, image: str, page: str = MANUAL) -> None:
-        """Runs one worker as `page` says. Simpul's image and a mounted module stand in for the user's image."""
+    def start_worker(self, image: str) -> None:
+        """Runs one worker as the manual says. Simpul's image and a mounted module stand in for the user's image."""
         file = self.folder / "docker/kubernetes/worker.yaml"
         worker = yaml.safe_load(file.read_text())
         if self.ip_family == "IPv6":
@@ -98,7 +101,7 @@ class Namespace(Checkout):
         self.run(f"""
             kubectl create configmap shop --from-file={SHOP}
             WORKER_KEY=$(kubectl exec $NAME-0 -- simpul keys create shop {allowed})
-            {self.manual("secret generic shop-worker", page)}
+            {self.manual("secret generic shop-worker")}
             kubectl rollout status deployment/shop-worker
         """)
 
@@ -124,16 +127,20 @@ class Namespace(Checkout):
         return ledger(self, "kubectl exec deployment/shop-worker --", event, **options)
 
     def start_redis(self, name: str) -> str:
-        """Starts a pod and a Service that stand in for a managed Redis, and returns the URL."""
-        _, stateful_set = yaml.safe_load_all((self.folder / "docker/kubernetes/redis.yaml").read_text())
-        spec: dict[str, Any] = stateful_set["spec"]["template"]["spec"]
-        spec["volumes"] = [{"name": "data", "emptyDir": {}}]
+        """Starts a pod and a Service that stand in for a managed Redis, and returns the URL. It has RISKS."""
         password = self._redis_password
-        spec["containers"][0].update(
-            args=["--dir", "/data", "--maxmemory", "256mb", "--requirepass", password, "--masterauth", password],
-            env=[{"name": "REDISCLI_AUTH", "value": password}],
-            resources={},
-        )
+        container = {
+            "name": "redis",
+            "image": "redis:7",
+            "args": ["--dir", "/data", "--maxmemory", "256mb", "--requirepass", password, "--masterauth", password],
+            "env": [{"name": "REDISCLI_AUTH", "value": password}],
+            "ports": [{"containerPort": 6379}],
+            "readinessProbe": {"exec": {"command": ["redis-cli", "ping"]}},
+            "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}},
+            "volumeMounts": [{"name": "data", "mountPath": "/data"}],
+        }
+        user = {"runAsNonRoot": True, "runAsUser": 999, "fsGroup": 999, "seccompProfile": {"type": "RuntimeDefault"}}
+        spec = {"securityContext": user, "containers": [container], "volumes": [{"name": "data", "emptyDir": {}}]}
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": name, "labels": {"app": name}}, "spec": spec}
         self.run(f"""
             kubectl wait serviceaccount/default --for=create --timeout=5m

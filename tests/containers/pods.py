@@ -9,15 +9,14 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.containers.checkout import HANG_S
-from tests.containers.namespace import MANUAL, Namespace
+from tests.containers.checkout import HANG_S, procedure
+from tests.containers.namespace import MANUAL, RISKS, UPGRADE_MANUAL, Namespace
 from tests.harness.nodes.releases import LATEST, Release
 from tests.harness.support import ROOT
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
 
 WORKS = "locks, queues and caches work"
-UPGRADE = "docs/operate/kubernetes-upgrade.md"
 
 
 def required(config: pytest.Config, option: str) -> str:
@@ -38,18 +37,10 @@ def namespace(pytestconfig: pytest.Config, tmp_path_factory: pytest.TempPathFact
     created.delete()
 
 
-@pytest.fixture(scope="class")
-def trial(namespace: Namespace, image: str) -> Namespace:
-    namespace.configure(namespace.folder, "trial", image)
-    namespace.follow("apply -k docker/kubernetes-overlays/trial")
-    assert '"order"' in namespace.follow("keys create billing")
-    namespace.start_worker(image, "docs/operate/workers.md")
-    return namespace
-
-
 def production_commands(namespace: Namespace) -> str:
     commands = namespace.manual("apply -k docker/kubernetes-overlays/production")
-    return re.sub(r"rediss://\S+", namespace.start_redis("first"), commands)
+    url_and_risks = f"{namespace.start_redis('first')} --from-literal=SIMPUL_ACCEPT_RISKS='{RISKS}'"
+    return re.sub(r"rediss://\S+", url_and_risks, commands)
 
 
 @pytest.fixture(scope="class")
@@ -61,6 +52,12 @@ def production(namespace: Namespace, image: str) -> Namespace:
     return namespace
 
 
+def with_image(commands: str, image: str) -> str:
+    """The manual's commands for an upgrade to this image."""
+    repository, _, tag = image.rpartition(":")
+    return f"TAG={tag}\n{commands.replace('registry.example.org/simpul', repository)}"
+
+
 def assert_jobs_and_locks_work(namespace: Namespace) -> None:
     namespace.wait_for_voters()
     namespace.wait_for_status(WORKS)
@@ -68,38 +65,39 @@ def assert_jobs_and_locks_work(namespace: Namespace) -> None:
     assert namespace.run(namespace.in_worker(code)) == "42"
 
 
-class TestTrial:
-    def test_error_names_redis_while_the_service_is_empty(self, trial: Namespace) -> None:
-        with trial.start(trial.in_worker("call_until_no_node_responds()")) as client:
+class TestVoters:
+    def test_error_names_redis_while_the_service_is_empty(self, production: Namespace) -> None:
+        with production.start(production.in_worker("call_until_no_node_responds()")) as client:
             assert client.stdout.readline() == "1\n"
-            trial.run("kubectl scale statefulset/redis --replicas=0")
+            production.run("kubectl set selector service first app=none")
+            production.run("kubectl exec first -- redis-cli client kill type normal")
             output, errors = client.communicate(timeout=HANG_S)
-        trial.run("kubectl scale statefulset/redis --replicas=1")
+        production.run("kubectl set selector service first app=first")
         assert "no connection to Redis" in output, errors
-        assert_jobs_and_locks_work(trial)
+        assert_jobs_and_locks_work(production)
 
-    def test_lost_volume_is_replaced_under_load(self, trial: Namespace) -> None:
-        with trial.load():
-            trial.follow("delete pvc")
-            command = trial.wait_for_status(r"simpul members replace-disk \S+ \w+", "simpul-2")
-            trial.wait_for("kubectl logs -l part=voter --tail=-1", "replace-disk")
-            trial.run(f"kubectl exec simpul-0 -- {command}")
-            assert_jobs_and_locks_work(trial)
+    def test_lost_volume_is_replaced_under_load(self, production: Namespace) -> None:
+        with production.load():
+            production.follow("delete pvc")
+            command = production.wait_for_status(r"simpul members replace-disk \S+ \w+", "simpul-2")
+            production.wait_for("kubectl logs -l part=voter --tail=-1", "replace-disk")
+            production.run(f"kubectl exec simpul-0 -- {command}")
+            assert_jobs_and_locks_work(production)
 
-    def test_documented_lease_survives_a_restart_of_all_voters(self, trial: Namespace) -> None:
+    def test_documented_lease_survives_a_restart_of_all_voters(self, production: Namespace) -> None:
         (lease_s,) = re.findall(r"`ttl=(\d+)`", (ROOT / MANUAL).read_text())
-        with trial.load(int(lease_s), sends_requests=False):
+        with production.load(int(lease_s), sends_requests=False):
             # The worst moment: the nodes stop just before the first renewal.
-            trial.run(f"sleep {int(lease_s) // 3 - 8}; kubectl delete pod -l part=voter")
-            assert_jobs_and_locks_work(trial)
+            production.run(f"sleep {int(lease_s) // 3 - 8}; kubectl delete pod -l part=voter")
+            assert_jobs_and_locks_work(production)
 
-    def test_edited_settings_roll_out_under_load(self, trial: Namespace) -> None:
-        settings = trial.folder / "docker/kubernetes/settings.yaml"
+    def test_edited_settings_roll_out_under_load(self, production: Namespace) -> None:
+        settings = production.folder / "docker/kubernetes/settings.yaml"
         settings.write_text(settings.read_text().replace("SIMPUL_HOSTS: ", "SIMPUL_HOSTS: added.example.org,"))
-        with trial.load():
-            trial.run("kubectl apply -k docker/kubernetes-overlays/trial; kubectl rollout status statefulset/simpul")
+        with production.load():
+            production.follow("kubectl apply", UPGRADE_MANUAL)
         for number in range(3):
-            assert "added.example.org" in trial.run(f"kubectl exec simpul-{number} -- printenv SIMPUL_HOSTS")
+            assert "added.example.org" in production.run(f"kubectl exec simpul-{number} -- printenv SIMPUL_HOSTS")
 
 
 class TestProduction:
@@ -213,9 +211,11 @@ class TestUpgrade:
         namespace.wait_for_voters()
         namespace.start_worker(previous_image)
         namespace.configure(namespace.folder, "production", image, learners=1)
+        check, _, _, activate = procedure(UPGRADE_MANUAL, "Node by node")
         with namespace.load():
-            namespace.follow("kubectl apply", UPGRADE)
-            namespace.follow("kubectl exec simpul-0 -- simpul scripts activate", UPGRADE)
+            namespace.run(with_image(check, image))
+            namespace.follow("kubectl apply", UPGRADE_MANUAL)
+            namespace.run(activate)
             assert_jobs_and_locks_work(namespace)
         images = namespace.run("kubectl get pods -l app=simpul -o jsonpath={..spec.containers[0].image}")
         assert images.split() == [image] * 4

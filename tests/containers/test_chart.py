@@ -82,9 +82,10 @@ def test_wrong_value_is_refused_by_name(values: str, named: str) -> None:
     ("file", "workload"), [("voters", "StatefulSet/simpul"), ("learners", "Deployment/simpul-learners")]
 )
 def test_node_pods_agree_with_the_kustomize_files(file: str, workload: str) -> None:
-    """Removes the differences that are meant: TLS, the source of secrets, placement, and the wait for a voter."""
+    """Removes the differences that are meant: the source of secrets, placement, and the wait for a voter."""
     *_, manifest = yaml.safe_load_all((ROOT / f"docker/kubernetes/{file}.yaml").read_text())
-    rendered = yaml.safe_load(yaml.safe_dump(render(OWN_SECRETS, "simpul")[workload]))
+    manifests = render("existingSecret=own,tls.existingSecret=simpul-tls", "simpul")
+    rendered = yaml.safe_load(yaml.safe_dump(manifests[workload]))
     for spec in (manifest["spec"]["template"]["spec"], rendered["spec"]["template"]["spec"]):
         (node,) = spec["containers"]
         for field in ("affinity", "topologySpreadConstraints"):
@@ -93,21 +94,15 @@ def test_node_pods_agree_with_the_kustomize_files(file: str, workload: str) -> N
             node.pop(field, None)
         for field in ("initialDelaySeconds", "failureThreshold"):
             node["readinessProbe"].pop(field, None)
-        for probe in ("readinessProbe", "livenessProbe"):
-            node[probe]["httpGet"].pop("scheme", None)
-        spec["volumes"] = [volume for volume in spec["volumes"] if volume["name"] != "tls"]
-        node["volumeMounts"] = [mount for mount in node["volumeMounts"] if mount["name"] != "tls"]
         node["envFrom"] = [source for source in node["envFrom"] if "secretRef" not in source]
-        of_one_form = {"NAMESPACE", "SIMPUL_URL", "SIMPUL_CLUSTER_SECRET", "REDIS_PASSWORD", "REDIS_URL"}
+        of_one_form = {"NAMESPACE", "SIMPUL_CLUSTER_SECRET", "REDIS_PASSWORD", "REDIS_URL"}
         node["env"] = {variable["name"] for variable in node["env"]} - of_one_form
     assert rendered["spec"]["template"]["spec"] == manifest["spec"]["template"]["spec"]
 
 
-def test_node_settings_agree_with_the_production_overlay() -> None:
-    files = ("kubernetes/settings.yaml", "kubernetes-overlays/production/settings.yaml")
-    base, production = (next(yaml.safe_load_all((ROOT / "docker" / file).read_text()))["data"] for file in files)
-    expected = base | production | {"SIMPUL_HOSTS": base["SIMPUL_HOSTS"].replace(".default", ".team")}
-    del expected["SIMPUL_TLS_BY_PROXY"]
+def test_node_settings_agree_with_the_kustomize_files() -> None:
+    base = next(yaml.safe_load_all((ROOT / "docker/kubernetes/settings.yaml").read_text()))["data"]
+    expected = base | {"SIMPUL_HOSTS": base["SIMPUL_HOSTS"].replace(".default", ".team")}
     assert render(OWN_SECRETS, "simpul")["ConfigMap/simpul"]["data"] == expected
     assert set(expected) <= {setting.env for setting in SETTINGS}
 

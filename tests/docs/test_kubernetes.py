@@ -39,19 +39,23 @@ def test_the_manifests_set_only_what_exists() -> None:
     config_maps = {found["metadata"]["name"]: found["data"] for found in _manifests() if found["kind"] == "ConfigMap"}
     assert set(config_maps["simpul"]) <= known
     for node in _nodes():
-        assert {one["name"] for one in node["env"]} - {"NAMESPACE", "POD_IP"} <= known
+        assert {one["name"] for one in node["env"]} - {"NAMESPACE", "POD_IP", "SIMPUL_URL"} <= known
 
 
 def test_every_pod_meets_the_restricted_pod_security_level() -> None:
     for manifest in _manifests():
         if pod := manifest.get("spec", {}).get("template", {}).get("spec"):
             assert not {"hostNetwork", "hostPID", "hostIPC"} & set(pod)
-            assert all(set(volume) <= {"name", "emptyDir"} for volume in pod.get("volumes", ()))
+            assert all(set(volume) <= {"name", "emptyDir", "secret"} for volume in pod.get("volumes", ()))
             for container in pod["containers"]:
                 context = {**pod["securityContext"], **container["securityContext"]}
                 assert (context["runAsNonRoot"], context["allowPrivilegeEscalation"]) == (True, False)
                 assert context["seccompProfile"] == {"type": "RuntimeDefault"}
                 assert context["capabilities"] == {"drop": ["ALL"]}
+
+
+def test_no_manifest_sends_keys_in_clear_text() -> None:
+    assert [manifest["metadata"]["name"] for manifest in _manifests() if "http://" in str(manifest)] == []
 
 
 def test_prometheus_rule_has_the_alerts() -> None:
