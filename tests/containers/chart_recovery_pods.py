@@ -1,23 +1,19 @@
-"""`make pods-test`: a release of the Helm chart is upgraded, crashes, and is restored as the manual says.
+"""`make pods-test`: a release of the Helm chart is backed up, crashes, and is restored as the manual says.
 
 Each test leaves a working cluster for the next one of its class.
 """
 
 import json
-import os
 import re
-import signal
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from tests.containers.chart_pods import SERVERS, image_values, install, redis_cli, wait_until_healthy
-from tests.containers.checkout import HANG_S, procedure
+from tests.containers.chart_pods import SERVERS, install, make_primary, wait_until_healthy
+from tests.containers.checkout import HANG_S, failing_program, procedure
 from tests.containers.namespace import Namespace
-from tests.containers.pods import image, namespace, required
-from tests.harness.nodes.releases import COMMITS, LATEST
-from tests.harness.support import ROOT
+from tests.containers.pods import image, namespace
 
 __all__ = ["image", "namespace"]
 
@@ -25,6 +21,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
 
 BACKUP = "docs/operate/kubernetes-backup.md"
 RESTORE = "restore-redis $NAME backup/"
+SCRIPT = "docker/helm/restore-redis $NAME"
 ARBITRARY_USER = "--set fixedUser=false,podSecurityContext.runAsUser=1000680000,podSecurityContext.fsGroup=1000680000"
 
 
@@ -109,19 +106,6 @@ class TestRestore:
         assert new_token(small) > token
         assert jobs_and_schedules(small) == [["saved"], ["saved"]]
 
-    def test_grown_release_is_backed_up_without_a_phantom_replica_and_restored_in_place(self, small: Namespace) -> None:
-        publish_job_and_schedule(small, "second")
-        for server in SERVERS:  # the download then outlasts the 10 s between Sentinel's polls
-            small.run(redis_cli(server, "config set repl-diskless-sync-delay 12"))
-        back_up(small)
-        wait_until_healthy(small)
-        publish_job_and_schedule(small, "lost")
-        token = new_token(small)
-        small.follow(RESTORE, BACKUP)
-        wait_until_healthy(small)
-        assert new_token(small) > token
-        assert jobs_and_schedules(small) == [["second"], ["saved", "second"]]
-
 
 class TestRestoreUnderAnotherName:
     def test_new_release_downloads_and_restores_the_backup_of_an_uninstalled_one(self, small: Namespace) -> None:
@@ -151,24 +135,59 @@ def backed_up(namespace: Namespace, image: str, pytestconfig: pytest.Config) -> 
     return namespace
 
 
-def restore_while_redis_is_scaled_up(shop: Namespace) -> None:
-    """Scales Redis up after the first volume, as Argo CD may. The repeated restore must leave servers that restart."""
-    publish_jobs(shop, "scaled", 5)
-    back_up(shop)
-    publish_jobs(shop, "scaled", 1)
-    with shop.start(shop.manual(RESTORE, BACKUP)) as restoring:
-        assert any("redis-0: restored" in line for line in restoring.stdout)
-        os.killpg(restoring.pid, signal.SIGSTOP)
-        shop.run("kubectl scale statefulset/$NAME-redis --replicas=3")
-        os.killpg(restoring.pid, signal.SIGCONT)
-        _, errors = restoring.communicate(timeout=HANG_S)
-    assert restoring.returncode != 0
-    assert "Redis was started meanwhile" in errors
-    shop.follow(RESTORE, BACKUP)
-    wait_until_healthy(shop)
-    shop.run("kubectl delete pod -l app=$NAME-redis")
-    wait_until_healthy(shop)
-    assert count_jobs(shop, "scaled") == 5
+def previous_data_of_primaries(shop: Namespace) -> list[str]:
+    return re.findall(r"(\S+) .*of the primary", shop.follow("--list", BACKUP))
+
+
+def redis_pods(shop: Namespace) -> str:
+    return shop.run("kubectl get pods -l app=$NAME-redis -o jsonpath={..metadata.uid}")
+
+
+class TestGroupRestore:
+    def test_wrong_file_is_refused_before_redis_stops(self, backed_up: Namespace) -> None:
+        back_up(backed_up)
+        before = redis_pods(backed_up)
+        backed_up.run("head -c -12 backup/redis.rdb > cut.rdb")
+        assert re.search(r"(?s)refuses the snapshot.*Nothing was changed", backed_up.fail(f"{SCRIPT} cut.rdb"))
+        assert redis_pods(backed_up) == before
+
+    def test_interrupted_restore_starts_no_server_and_is_finished_and_undone(
+        self, backed_up: Namespace, tmp_path: Path
+    ) -> None:
+        shop = backed_up
+        publish_jobs(shop, "restored", 5)
+        back_up(shop)
+        publish_jobs(shop, "restored", 1)
+        make_primary(shop, SERVERS[2])
+        token = new_token(shop)
+        failing = failing_program(tmp_path, "kubectl", "*swap*")
+        assert "repeat this command" in shop.fail(f"{failing} {shop.manual(RESTORE, BACKUP)}")
+        shop.run("kubectl scale statefulset/$NAME-redis --replicas=3")  # as Argo CD may
+        for server in SERVERS:
+            shop.wait_for(f"kubectl logs {server}", "restore of this volume has not finished")
+        shop.follow(RESTORE, BACKUP)
+        assert count_jobs(shop, "restored") == 5
+        assert new_token(shop) > token
+
+        (before,) = previous_data_of_primaries(shop)
+        assert before.startswith(SERVERS[2])
+        shop.run(f"{SCRIPT} --undo {before}")
+        wait_until_healthy(shop)
+        assert count_jobs(shop, "restored") == 6
+        assert "restore" not in shop.run("kubectl get pods -o name")
+
+    def test_backup_is_restored_into_a_new_release_on_empty_volumes(self, backed_up: Namespace) -> None:
+        shop = backed_up
+        publish_jobs(shop, "new", 5)
+        back_up(shop)
+        shop.follow("helm uninstall", BACKUP)
+        shop.follow("delete pvc", BACKUP)
+        shop.run("kubectl delete pvc -l app=$NAME-redis")
+        shop.follow("helm install", BACKUP)
+        assert "Now adopt it" in shop.follow(RESTORE, BACKUP)
+        shop.follow("simpul adopt", BACKUP)
+        wait_until_healthy(shop)
+        assert count_jobs(shop, "new") == 5
 
 
 class TestFailedSteps:
@@ -195,8 +214,8 @@ class TestFailedSteps:
         shop.follow("simpul adopt", BACKUP)
         wait_until_healthy(shop)
         assert count_jobs(shop, "full") == 35
-        before = min(re.findall(r"before-restore-\S+", shop.run("kubectl exec $NAME-redis-0 -- ls /data")))
-        shop.follow("$BEFORE", BACKUP, BEFORE=before)
+        before = shop.follow("--list", BACKUP).split()[0]  # new voters know no primary
+        shop.run(f"{SCRIPT} --undo {before}")
         wait_until_healthy(shop)
         assert count_jobs(shop, "full") == 50
 
@@ -228,103 +247,13 @@ class TestFailedSteps:
         assert count_jobs(shop, "majority") == 85
         assert "is protected" in shop.follow("create job", BACKUP)
 
-    def test_wrong_file_and_the_volume_of_a_running_server_are_refused(self, backed_up: Namespace) -> None:
-        back_up(backed_up)
-        before = redis_pods(backed_up)
-        assert "Nothing was changed" in backed_up.fail("docker/helm/restore-redis $NAME backup/cluster.json")
-        restore = "python3 -m simpul_server.cli.host.pod_backups restore /data"
-        swap = f"sh -c '{restore} || {{ cat > /dev/null; false; }}' < backup/redis.rdb"
-        for server in SERVERS:
-            assert "is using the volume" in backed_up.fail(f"kubectl exec -i {server} -c sentinel -- {swap}")
-        assert redis_pods(backed_up) == before
-
-    def test_restore_fails_if_redis_is_scaled_up_and_can_be_repeated(self, backed_up: Namespace) -> None:
-        restore_while_redis_is_scaled_up(backed_up)
-
-    def test_restore_that_another_one_overtakes_leaves_the_running_servers_alone(self, backed_up: Namespace) -> None:
-        shop = backed_up
-        publish_jobs(shop, "overlap", 5)
-        back_up(shop)
-        with shop.start(shop.manual(RESTORE, BACKUP)) as slower:
-            assert any("redis-0: restored" in line for line in slower.stdout)
-            os.killpg(slower.pid, signal.SIGSTOP)
-            shop.follow(RESTORE, BACKUP)
-            wait_until_healthy(shop)
-            publish_jobs(shop, "overlap", 1)
-            os.killpg(slower.pid, signal.SIGCONT)
-            output = slower.communicate(timeout=HANG_S)
-        assert slower.returncode != 0, output
-        shop.run("kubectl delete pod -l app=$NAME-redis")
-        wait_until_healthy(shop)
-        assert count_jobs(shop, "overlap") == 6
-
-
-def redis_pods(shop: Namespace) -> str:
-    return shop.run("kubectl get pods -l app=$NAME-redis -o jsonpath={..metadata.uid}")
-
-
-def install_release(namespace: Namespace, commit: str, its_image: str, folder: Path) -> None:
-    namespace.env["NAME"] = "shop-simpul"
-    namespace.run(f"""
-        git -C {ROOT} archive {commit} docker/helm | tar -x -C {folder}
-        helm install shop {folder}/docker/helm/simpul {image_values(its_image)} --wait --timeout 10m
-    """)
-    namespace.start_worker(its_image)
-
-
-def upgrade_only_the_chart(shop: Namespace) -> None:
-    before = redis_pods(shop)
-    with shop.ledger("helm upgrade changes the chart"):
-        shop.run("helm upgrade shop docker/helm/simpul --reuse-values; kubectl rollout status statefulset")
-    assert redis_pods(shop) == before
-
-
-def upgrade_the_image(shop: Namespace, image: str) -> None:
-    with shop.ledger("helm upgrade changes the image"):
-        shop.run(f"helm upgrade shop docker/helm/simpul --reuse-values {image_values(image)} --wait --timeout 10m")
-        shop.run("kubectl rollout status statefulset")
-        wait_until_healthy(shop)
-
-
-class TestUpgradeFrom0110:
-    def test_old_image_runs_with_reused_values_and_the_new_one_makes_backups(
-        self, namespace: Namespace, image: str, pytestconfig: pytest.Config, tmp_path: Path
-    ) -> None:
-        if not pytestconfig.getoption("--oldest-image"):
-            pytest.skip("give the image of 0.11.0 with --oldest-image")
-        install_release(namespace, COMMITS["0.11.0"], pytestconfig.getoption("--oldest-image"), tmp_path)
-        upgrade_only_the_chart(namespace)
-        namespace.follow("--rdb")
-        assert "0.12.0 or later. Nothing was changed" in namespace.fail("docker/helm/restore-redis $NAME dump.rdb")
-        upgrade_the_image(namespace, image)
-        namespace.follow("backup.claim", BACKUP)
-        back_up(namespace)
-
-
-@pytest.fixture(scope="class")
-def previous(namespace: Namespace, pytestconfig: pytest.Config, tmp_path_factory: pytest.TempPathFactory) -> Namespace:
-    """The chart and the image of the last release."""
-    install_release(namespace, LATEST, required(pytestconfig, "--previous-image"), tmp_path_factory.mktemp("previous"))
-    return namespace
-
-
-class TestPreviousRelease:
-    def test_old_image_restores_with_reused_values_and_the_new_one_continues_its_backups(
-        self, previous: Namespace, image: str
-    ) -> None:
-        upgrade_only_the_chart(previous)
-        previous.follow("backup.claim", BACKUP)
-        restore_while_redis_is_scaled_up(previous)
-        upgrade_the_image(previous, image)
-        assert "protected" not in previous.follow("create job", BACKUP)
-
-    def test_service_serves_queues_during_the_quarantine_after_a_crash(self, previous: Namespace) -> None:
+    def test_service_serves_queues_during_the_quarantine_after_a_crash(self, backed_up: Namespace) -> None:
         # A command in the pod cannot kill a node that is process 1.
         shared = json.dumps({"spec": {"template": {"spec": {"shareProcessNamespace": True}}}})
-        previous.run(f"kubectl patch statefulset/$NAME -p '{shared}'; kubectl delete pod -l part=voter")
-        wait_until_healthy(previous)
-        previous.run(previous.in_worker("import os; sp.lock('shop/long', ttl=600).acquire(); os._exit(0)"))
-        previous.run("""
+        backed_up.run(f"kubectl patch statefulset/$NAME -p '{shared}'; kubectl delete pod -l part=voter")
+        wait_until_healthy(backed_up)
+        backed_up.run(backed_up.in_worker("import os; sp.lock('shop/long', ttl=600).acquire(); os._exit(0)"))
+        backed_up.run("""
             processes='$(grep -lE "^(simpul|redis-server)" /proc/[0-9]*/comm | cut -d / -f 3)'
             for signal in STOP KILL; do
                 for pod in $NAME-redis-{0,1,2} $NAME-{0,1,2}; do
@@ -333,6 +262,6 @@ class TestPreviousRelease:
                 wait
             done
         """)
-        previous.wait_for("kubectl get pods -l part=voter", r"(1/1 Running [1-9].*){3}")
-        assert previous.run(previous.in_worker("print(double.enqueue(21).result(wait=120))")) == "42"
-        previous.wait_for(previous.in_worker("sp.lock('shop/new', wait=0).acquire()"), "(?i)quarantine")
+        backed_up.wait_for("kubectl get pods -l part=voter", r"(1/1 Running [1-9].*){3}")
+        assert backed_up.run(backed_up.in_worker("print(double.enqueue(21).result(wait=120))")) == "42"
+        backed_up.wait_for(backed_up.in_worker("sp.lock('shop/new', wait=0).acquire()"), "(?i)quarantine")
