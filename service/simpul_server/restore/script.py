@@ -20,7 +20,8 @@ CANCEL_HELP = "End an interrupted restore that has not replaced any data yet."
 def perform(platform: Platform, file: Path | None, undo: str | None, *, cancel: bool) -> None:
     """Without an action, it lists the previous data. Raises RestoreError."""
     for number in (signal.SIGTERM, signal.SIGHUP):
-        signal.signal(number, signal.default_int_handler)  # so that the advice is printed, and temporary pods go
+        if signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
+            signal.signal(number, signal.default_int_handler)  # so that the advice is printed, and temporary pods go
     restore = Restore(platform)
     if file is not None:
         restore.from_snapshot(file)
