@@ -3,7 +3,6 @@
 import io
 import json
 import os
-import shutil
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -12,7 +11,9 @@ from click.testing import CliRunner
 from simpul import Simpul
 from simpul.cli.main import cli
 
+from simpul_server.restore.driver import Restore
 from tests.harness.nodes.releases import COMMITS, LATEST, Release, commits_since
+from tests.harness.redis.local_platform import LocalPlatform
 from tests.harness.suite.release_tier import cases
 from tests.harness.support import NodeProcess, RedisServer, redis_server, running, wait_until, wait_until_serving
 from tests.upgrade.exports import assert_has_all, messages_of
@@ -92,7 +93,7 @@ def test_topic_export_of_each_format_is_imported_whole(
 @pytest.mark.needs_server("redis-7")
 @pytest.mark.parametrize("commit", cases(commits_since("0.6.0"), in_ci=[COMMITS["0.6.0"], LATEST]))
 def test_backup_of_a_release_is_restored_into_a_new_cluster(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, commit: str
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], commit: str
 ) -> None:
     release, backup, redis_cli = Release(commit, tmp_path), tmp_path / "backups" / "latest", tmp_path / "redis-cli"
     with (
@@ -105,13 +106,11 @@ def test_backup_of_a_release_is_restored_into_a_new_cluster(
         monkeypatch.setenv("PATH", str(Path(server.binary).parent), prepend=os.pathsep)
         exports = _export_topics(release, old)
         release.run(_BACK_UP, old.url, *map(str, (tmp_path, redis_cli, server.folder, backup.parent)))
-    (tmp_path / "restored").mkdir()
-    shutil.copy(backup / "redis.rdb", tmp_path / "restored" / "dump.rdb")
     before = json.loads((backup / "cluster.json").read_text())
-    with redis_server(tmp_path / "restored", "redis-7") as server, ExitStack() as stack:
-        node = NodeProcess(tmp_path / "new", server.url)
-        stack.callback(node.stop)
-        node.start(ready=False)
+    with redis_server(tmp_path / "restored", "redis-7", "--appendonly", "yes") as server, ExitStack() as stack:
+        (node,) = stack.enter_context(running([NodeProcess(tmp_path / "new", server.url)]))
+        Restore(LocalPlatform([server], node.url, appendonly="yes")).from_snapshot(backup / "redis.rdb")
+        assert f"simpul adopt {before['cluster_id']}" in capsys.readouterr().out
         adoption = {"cluster_id": before["cluster_id"], "quarantine_ms": 0}
         wait_until(lambda: node.post("/cluster/adopt", adoption).status == 200, "the adoption")
         wait_until_serving(node)
