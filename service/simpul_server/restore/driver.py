@@ -229,7 +229,8 @@ class Restore:
             if unsettled:
                 return ", ".join(f"{server} is {states[server]}" for server in unsettled)
         partitions = status["partitions"]
-        if partitions["astray"] or not partitions["fences"]:
+        is_accepted = all(view and view["is_blessed"] for view in status["redis"].values())
+        if not is_accepted or partitions["astray"] or not partitions["fences"]:
             return " ".join(fault["detail"] for fault in status["wrong"]) or "the nodes do not use Redis yet"
         return ""
 

@@ -139,6 +139,21 @@ def test_single_server_is_restored_and_undone_although_its_appendonly_is_unknown
         assert message_ids(node) == ["saved", "later"]
 
 
+def test_snapshot_of_a_cluster_with_the_same_fences_is_reported_as_foreign_and_undone(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    with redis_server(tmp_path / "redis", FLAVOUR, *APPEND_ONLY) as server, cluster(tmp_path, server.url, 1) as (node,):
+        platform = LocalPlatform([server], node.url, appendonly="yes")
+        with redis_server(tmp_path / "lost", FLAVOUR) as lost, cluster(lost.folder, lost.url, 1) as (owner,):
+            owner_id = owner.get("/cluster").json["cluster_id"]
+            snapshot = take_snapshot(lost, tmp_path / "redis.rdb")
+        Restore(platform).from_snapshot(snapshot)
+        assert f"simpul adopt {owner_id}" in capsys.readouterr().out
+        (previous,) = previous_data_of_primaries(platform, capsys)
+        Restore(platform).undo(previous)
+        assert "The nodes use the restored data" in capsys.readouterr().out
+
+
 @pytest.fixture
 def server(tmp_path: Path) -> Iterator[RedisServer]:
     with redis_server(tmp_path / "redis", FLAVOUR, *APPEND_ONLY) as started:
