@@ -15,8 +15,8 @@ windows-test: $(VENV)/.test redis  ## The client and its commands on Windows's P
 upgrade-test: $(VENV)/.test redis  ## Upgrade a cluster of the last release to this checkout, node by node and under load
 	@$(BIN)/python -m tests.upgrade.roll $(ARGS)
 
-hosts-test: $(VENV)/.test  ## Run the operator's guide on three systemd containers; needs root, Debian and debootstrap; ARGS="-k Upgraded" chooses
-	@$(BIN)/python -m pytest -q -x -p no:cacheprovider tests/hosts/scenarios.py tests/hosts/restores.py $(ARGS)
+hosts-test: $(VENV)/.test  ## Run the operator's guide on three systemd containers; needs root, Debian and debootstrap; ARGS="-k TestGroupOfPreviousRelease" chooses
+	@$(BIN)/python -m pytest -q -x -p no:cacheprovider tests/hosts/scenarios.py tests/hosts/upgrades.py tests/hosts/restores.py $(ARGS)
 
 compose-test: $(VENV)/.test $(VENV)/.locust  ## The Compose files on the engine that DOCKER_HOST names; needs ports 8001-8003 and 9001-9003
 	@folder=$$(mktemp -d -t simpul-compose-test.XXXXXX) || exit; trap : INT TERM; \
