@@ -11,7 +11,7 @@ services:
     command: simpul worker shop --processes 4 --health 8080
     environment:
       SIMPUL_URL: http://n1:8001,http://n2:8002,http://n3:8003
-      # --stop-timeout, just below stop_grace_period. Workers before 0.12.0 ignore the variable, but refuse the flag.
+      # --stop-timeout, just below stop_grace_period.
       SIMPUL_WORKER_STOP_TIMEOUT: "320"
       PYTHONUNBUFFERED: "1"
     depends_on: [n1, n2, n3]
