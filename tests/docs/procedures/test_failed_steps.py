@@ -30,7 +30,9 @@ BACKUP = "kubernetes-backup.md"
         ("kubernetes.md", "--replicas=3"),
         ("move-topic.md", "final.jsonl"),
         ("move-topic.md", "queue purge"),
-        ("hosts.md", "sh upgrade.sh"),
+        ("hosts.md", "sh upgrade.sh -c"),
+        ("hosts.md", "--install-only"),
+        ("hosts.md", "host convert prepare"),
     ],
 )
 def test_block_runs_nothing_after_a_failed_step(terminal: Terminal, page: str, containing: str) -> None:
