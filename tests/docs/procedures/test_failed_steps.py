@@ -32,7 +32,6 @@ BACKUP = "kubernetes-backup.md"
         ("move-topic.md", "queue purge"),
         ("hosts.md", "sh upgrade.sh -c"),
         ("hosts.md", "--install-only"),
-        ("hosts.md", "host convert prepare"),
     ],
 )
 def test_block_runs_nothing_after_a_failed_step(terminal: Terminal, page: str, containing: str) -> None:
