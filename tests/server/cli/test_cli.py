@@ -180,7 +180,7 @@ def test_a_password_stays_out_of_the_line(tmp_path: Path) -> None:
     assert refused.exit_code == 2
     assert "s3cret" not in refused.output
     result = simpul("evalsha", "cache.get", "key=k", "--offline", "--redis-url", in_a_file(tmp_path, url))
-    assert shlex.split(result.stdout)[:3] == ["redis-cli", "-u", "redis://bob@db:7000/1"]
+    assert shlex.split(result.stdout)[:5] == ["redis-cli", "-u", "redis://db:7000/1", "--user", "bob"]
     assert "REDISCLI_AUTH" in result.stderr
     assert "s3cret" not in result.output
 
