@@ -12,6 +12,13 @@ spec:
       app: simpul
   podMetricsEndpoints:
     - port: metrics
+      scheme: https
+      tlsConfig:
+        serverName: simpul
+        ca:
+          secret:
+            name: simpul-tls
+            key: ca.crt
       # The operator gives each target a label `endpoint`, which would displace that of Simpul's metrics.
       relabelings:
         - action: labeldrop
