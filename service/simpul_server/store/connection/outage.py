@@ -6,6 +6,7 @@ from collections.abc import Callable
 
 from simpul_server.error_registry import OutcomeUnknown, StoreLoading, StoreReadOnly, StoreUnavailable
 from simpul_server.errors import SimpulError
+from simpul_server.runtime import expected_outage
 from simpul_server.store.connection.dial import DialError, PrimaryNotNamed
 
 log = logging.getLogger("simpul.store")
@@ -28,7 +29,7 @@ class Outage:
     def explain(self, address: str, error: Exception) -> None:
         """Turn the error of a connection into the refusal, and log it once."""
         refusal: SimpulError
-        level = logging.WARNING
+        level = expected_outage.log_level()
         if isinstance(error, DialError | StoreReadOnly | TimeoutError) and (why := self.why_no_primary(error)):
             refusal = StoreUnavailable(address=address, reason=why)
         elif isinstance(error, PrimaryNotNamed):
@@ -54,3 +55,4 @@ class Outage:
     def end(self) -> None:
         """The link is up, so the errors of the next outage are logged again."""
         self._logged_refusals.clear()
+        expected_outage.end()
