@@ -31,6 +31,7 @@ from redis.driver_info import DriverInfo
 
 from simpul_server.access.credential import Credential
 from simpul_server.settings.config import peer_port_of
+from simpul_server.settings.risks import ALL_RISKS
 from tests.harness.nodes import forked_nodes
 from tests.harness.nodes.forked_nodes import ForkedNode
 from tests.harness.suite.quick_suite import patient, real_server, require_slow, sharing
@@ -414,6 +415,7 @@ class NodeProcess(HttpNode):
             **{name: value for name, value in os.environ.items() if not name.startswith("SIMPUL_")},
             "HTTP_PORT": str(self.port),
             "REDIS_URL": redis_url,
+            "SIMPUL_ACCEPT_RISKS": ALL_RISKS,  # most tests need a fast Redis, and many an unsafe one
             "SIMPUL_DATA": str(folder / env.get("NODE_ID", "n1")),
             "XDG_STATE_HOME": str(folder),  # where nodes on loopback share a secret
             "PYTHONPATH": python_path(ROOT),

@@ -26,7 +26,7 @@ SIGNALS = {
     "SimpulNodeDown": Signal('up{job="simpul"}', good=1, bad=0),
     "SimpulVoterUnreachable": Signal("simpul_voter_unreachable"),
     "SimpulRedisAway": Signal("simpul_store_up", good=1, bad=0),
-    "SimpulRedisEvictsLocks": Signal('simpul_store_risk{risk="evicts_any_key"}'),
+    "SimpulRedisUnsafe": Signal('simpul_unaccepted_risk{risk="eviction"}'),
     "SimpulRedisMemoryHigh": Signal('simpul_store_warning{kind="memory"}'),
     "SimpulNoFailover": Signal('simpul_store_warning{kind="no_failover"}'),
     "SimpulFailoverBlocked": Signal("simpul_failover_blocked"),

@@ -135,8 +135,7 @@ def test_alerts_are_raised_when_a_cluster_is_harmed_and_not_before(watched: Watc
     raised("SimpulDeadLetters", "SimpulTaskFailing")
     once = "sum(simpul_task_attempts_total) == 75 and sum(simpul_task_dead_letters) == 1"
     wait_until(partial(prometheus.finds, once), "three nodes to count the tasks once", SOON_S)
-    server.kept_client().config_set("maxmemory-policy", "allkeys-lru")
-    raised("SimpulTopicStuck", "SimpulTopicFull", "SimpulRedisEvictsLocks")
+    raised("SimpulTopicStuck", "SimpulTopicFull")
     first.post("/lock/acquire", {"resource": "held", "owner": "alice", "ttl_ms": 30_000})
     assert "SimpulDataLost" not in prometheus.firing
     server.kill()

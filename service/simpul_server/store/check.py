@@ -69,6 +69,7 @@ class Finding(NamedTuple):
     fault: str
     """Why Simpul does not work there, and what to do; empty if it works."""
     version: str = ""
+    """Empty if the server could not be examined."""
     round_trip_ms: float = 0.0
     risks: tuple[Risk, ...] = ()
     replicas: int | None = None
@@ -135,13 +136,13 @@ class Check:
         def send(*words: Any) -> "asyncio.Future[Any]":
             return shared.send(hiredis.pack_command(words))
 
-        guards_off: tuple[Risk, ...] = ()
+        version = ""
         try:
             with closing(await dial(server, client_name=_CLIENT_NAME, timeout_s=timeout_s)) as line:
                 info = await read_info(line, timeout_s)
                 shared.attach(line.detach())
                 offers = await examine(send, server, info, self._rights)
-                guards_off = tuple(offers.guards_off)
+                version = incarnation.parse(info).version
                 await self._write_and_publish(send, server, partition)
                 with_key = Rights(self._keys, of_redis_cluster=self._rights.of_redis_cluster, partition=partition)
                 offers = replace(offers, untested=await with_key.check(send, server))
@@ -161,14 +162,13 @@ class Check:
                     prober = ReplicaProber(self._url.server, send, client_name=_CLIENT_NAME)
                     probes = await prober.probe(replication.copied, replication, found.replication_id, wait_s=None)
         except (DialError, SimpulError, TimeoutError, OSError) as error:
-            # A full cache fails the check, and more memory alone would not make it safe.
-            return self.failed(server.address, error)._replace(risks=guards_off)
+            return self.failed(server.address, error)._replace(version=version)
         finally:
             shared.close("the check is over")
         can_wait = found.has_both_ids and offers.allows("WAIT")
         if can_wait and replication and (online := len(replication.copied)) < (self._replicas_min or 0):
             fault = f"SIMPUL_IN_SYNC_MIN={self._replicas_min} is more than its {online} replicas, so writes are refused"
-            return Finding(server.address, f"{fault}. Start more replicas, or lower the setting.")
+            return Finding(server.address, f"{fault}. Start more replicas, or lower the setting.", version)
         risks = self._risks_of(offers, replication, probes, minimum)
         replicas = offers.replicas if offers.shows_replicas else None
         return Finding(server.address, "", found.version, round_trip_ms, tuple(risks), replicas, tuple(offers.notes))

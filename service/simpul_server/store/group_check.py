@@ -4,7 +4,6 @@ import asyncio
 from contextlib import closing
 from typing import Any, NamedTuple
 
-import hiredis
 from redis.exceptions import AuthenticationError, ResponseError
 
 from simpul_server.error_registry import StoreRightsMissing
@@ -22,7 +21,6 @@ from simpul_server.store.topology.group_view import ServerView
 _CLIENT_NAME = "simpul-check"
 _TRY_OWNER_WRITE = ("MSET", GROUP_OWNER, "", GROUP_IN_SYNC)
 """The last value is missing, so Redis checks the permissions for both keys, and then writes nothing."""
-_ONLY_AS_PRIMARY = "cannot be used with replica"
 
 
 class Announcement(NamedTuple):
@@ -89,8 +87,8 @@ class _CheckConnection(ServerConnection):
         await self.check_permissions()
         await self._check_owner_write()
         # Redis checks a permission before it refuses a write to a replica.
-        untested = await rights.check(self._send_as_to_primary, self._server)
-        offers = await ask_offers(self._send_as_to_primary, info, untested)
+        untested = await rights.check(self._send_one, self._server)
+        offers = await ask_offers(self._send_one, info, untested)
         replication = replication_of(info)
         replicas = tuple(replication.copied) if replication else ()
         fields = fields_of(info)
@@ -109,10 +107,9 @@ class _CheckConnection(ServerConnection):
         if any(is_lack_of_rights(str(reply)) or "unknown command" in str(reply) for reply in replies):
             self._reply_in_database_0("MSET", replies)
 
-    async def _send_as_to_primary(self, *words: Any) -> Any:
-        """A replica refuses WAIT and WAITAOF for its role. That shows that it has them, and that the user may."""
+    async def _send_one(self, *words: Any) -> Any:
         (reply,) = await self._send(words)
-        return 0 if isinstance(reply, hiredis.ReplyError) and _ONLY_AS_PRIMARY in str(reply) else reply
+        return reply
 
     async def _announcement(self, *, is_tls: bool) -> Announcement | None:
         names = ("replica-announce-ip", "replica-announce-port", "tls-port" if is_tls else "port")

@@ -23,6 +23,7 @@ from simpul_server.http.protocol.connection import Connection
 from simpul_server.node import application, protocol_of
 from simpul_server.runtime.garbage_collection import ShortCollections
 from simpul_server.settings import config
+from simpul_server.settings.risks import ALL_RISKS
 from tests.harness.clients.wire import Wire, connected
 from tests.harness.suite.quick_suite import patient, real_server, require_slow
 from tests.harness.support import PATIENT, START_MOST_S, HttpNode, free_port, keep_delegation, redis_server, wait_until
@@ -43,7 +44,8 @@ class LoopNode(HttpNode):
         self.port, self.plain_port = free_port(), free_port()
         self.tls = tls
         self.url = f"http{'s' if tls else ''}://127.0.0.1:{self.port}"
-        self.env = {"SIMPUL_DATA": str(folder), "REDIS_URL": redis_url, "HTTP_PORT": str(self.port), **env}
+        self.env = {"SIMPUL_DATA": str(folder), "REDIS_URL": redis_url, "HTTP_PORT": str(self.port)}
+        self.env |= {"SIMPUL_ACCEPT_RISKS": ALL_RISKS, **env}
         self.context = assemble(config.load(self.env))
         self.loop = uvloop.new_event_loop()
         self._is_up = threading.Event()

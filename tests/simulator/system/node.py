@@ -9,6 +9,7 @@ from typing import Any, cast
 from simpul_server.assembly import NodeContext, assemble
 from simpul_server.node import Server
 from simpul_server.settings import config
+from simpul_server.settings.risks import ALL_RISKS
 from simpul_server.store.lua_build import bundle
 from tests.simulator.system import fake_system
 from tests.simulator.system.disk import opener
@@ -72,6 +73,7 @@ class Node:
             "SELF_URL": self.url,
             "PEERS": ",".join(members),
             "REDIS_URL": redis_url,
+            "SIMPUL_ACCEPT_RISKS": ALL_RISKS,
             "SIMPUL_HOST": machine.host,
             "SIMPUL_ACCESS": "open",
             "SIMPUL_CLUSTER_SECRET": SECRET.replace(" ", "-"),

@@ -56,20 +56,13 @@ def risks_of(
 ) -> list[Risk]:
     """The risks of the server and of its replicas. `durability` is the setting of this node, and `probes` has the
     results for the connected replicas. `has_electors` is False if REDIS_URL names one server."""
-    risks = [*offers.risks, *_of_replica_memory(offers, probes)]
-    if durability == "fsync" and offers.can_fsync and offers.appendfsync == "no":
-        cause, effect = "SIMPUL_DURABILITY=fsync with appendfsync no", "Redis never fsyncs, so writes are refused"
-        risks.insert(0, Risk("fsync_disabled", cause, effect, advice.FSYNC_ALWAYS, ()))
-    if durability == "fsync" and offers.can_fsync:
-        risks = [risk for risk in risks if risk.name not in ("crash_loses", "crash_unknown")]
-    if durability == "fsync":
-        risks += offers.fsync_off
+    risks = [*offers.risks_with(durability), *_of_replica_memory(offers, probes)]
     if is_group:
         return [*map(_crash_in_group, risks), *_of_group_replicas(in_sync, probes)]
     if replication is None or any(risk.name == "failover_loses" for risk in risks):
         return risks
     if durability == "primary" and in_sync is None and replication.copied:
-        return [*risks, Risk("failover_loses", "SIMPUL_DURABILITY=primary", FAILOVER_LOSES, "", _KEPT)]
+        return [*risks, Risk("failover_loses", "SIMPUL_DURABILITY=primary", FAILOVER_LOSES, "", _KEPT, "failover")]
     return [*risks, *_of_replicas(replication, in_sync, probes, has_electors=has_electors)]
 
 
@@ -114,7 +107,7 @@ def _of_replica_memory(offers: Offers, probes: Mapping[str, Probe]) -> Iterator[
             smaller.append(f"the replica {address} has maxmemory {probe.maxmemory} with the policy {policy}")
     if evicting:
         effect = "after a failover to it, a full Redis evicts held locks, and with allkeys-* also messages"
-        yield Risk("replica_evicts", "; ".join(evicting), effect, advice.STOP_EVICTION, ())
+        yield Risk("replica_evicts", "; ".join(evicting), effect, advice.STOP_EVICTION, (), "eviction")
     if smaller:
         primary_limit = "no limit" if limit == "0" else limit
         cause = f"{'; '.join(smaller)}, and its primary has {primary_limit}"

@@ -17,7 +17,7 @@ from simpul_server.decisions.status.failover_risks import PROBE_WAIT_S
 from simpul_server.errors import SimpulError
 from simpul_server.store.connection.error_replies import typed_error
 from simpul_server.store.connection.link import Link
-from simpul_server.store.connection.offers import ask_offers
+from simpul_server.store.connection.offers import Risk, ask_offers
 from simpul_server.store.durability.replica_probe import RESPONSE_S
 from simpul_server.store.durability.replication import replication_of
 from simpul_server.store.topology.primaries import Primaries
@@ -44,6 +44,13 @@ class RedisView(msgspec.Struct, frozen=True):
     """What can go wrong on this server and what to change, by the name of the risk, the worst first."""
     in_sync: list[str] = []
     """Addresses of the replicas that have each write before it is acknowledged."""
+
+
+class RedisReport(NamedTuple):
+    views: dict[str, RedisView | None]
+    """The primaries by address; None for one that is not connected or replies with an error."""
+    warnings: list[str]
+    """Sentences about the risks that SIMPUL_ACCEPT_RISKS has no name for."""
 
 
 class PartitionsView(msgspec.Struct, frozen=True):
@@ -101,27 +108,30 @@ def partitions(found: dict[int, PartitionKeys], fence: Fence) -> PartitionsView:
     )
 
 
-async def redis(primaries: Primaries, machine: DecisionMachine, durability: str) -> dict[str, RedisView | None]:
-    """The Redis primaries by address; None for one that is not connected or replies with an error.
-
-    `durability` is the setting of this node.
-    """
+async def redis(primaries: Primaries, machine: DecisionMachine, durability: str) -> RedisReport:
+    """`durability` is the setting of this node."""
     links = tuple(primaries.links)  # a failover may change them meanwhile
-    views = await asyncio.gather(*(_view(link, primaries, machine, durability) for link in links))
-    return {link.address: view for link, view in zip(links, views, strict=True)}
+    results = await asyncio.gather(*(_inspect(link, primaries, machine, durability) for link in links))
+    report = RedisReport({}, [])
+    for link, (view, risks) in zip(links, results, strict=True):
+        report.views[link.address] = view
+        report.warnings.extend(f"{link.address}: {risk}" for risk in risks if not risk.accepted_as)
+    return report
 
 
-async def _view(link: Link, primaries: Primaries, machine: DecisionMachine, durability: str) -> RedisView | None:
+async def _inspect(
+    link: Link, primaries: Primaries, machine: DecisionMachine, durability: str
+) -> tuple[RedisView | None, list[Risk]]:
     incarnation = link.incarnation
     if incarnation is None:
-        return None
+        return None, []
     try:
         info = await link.execute("INFO")
         if not isinstance(info, bytes):
-            return None
+            return None, []
         offers = await ask_offers(link.execute, info, link.offers.untested if link.offers else {})
     except SimpulError:
-        return None
+        return None, []
     if link.offers:
         offers = offers.limited_to(link.offers)
     in_sync = machine.state.in_sync_of(incarnation.run_id)
@@ -133,7 +143,7 @@ async def _view(link: Link, primaries: Primaries, machine: DecisionMachine, dura
         probes = await link.replica_prober.probe(replication.copied, replication, replication_id, wait_s=wait_s)
     has_electors, is_group = not primaries.has_one_address, primaries.group is not None
     risks = risks_of(offers, replication, in_sync, durability, probes, has_electors=has_electors, is_group=is_group)
-    return RedisView(
+    view = RedisView(
         incarnation=str(incarnation),
         is_blessed=is_accepted_primary(incarnation, machine.state.primaries),
         partitions=len(primaries.partitions_of(link)),
@@ -144,15 +154,16 @@ async def _view(link: Link, primaries: Primaries, machine: DecisionMachine, dura
         risks={risk.name: str(risk) for risk in risks},
         in_sync=[replica.address for replica in in_sync.replicas] if in_sync else [],
     )
+    return view, risks
 
 
 def _text(value: Any) -> str:
     return value.decode("utf-8", "replace") if isinstance(value, bytes) else ""
 
 
-def warnings(views: dict[str, RedisView | None], machine: DecisionMachine) -> list[str]:
+def warnings(report: RedisReport, machine: DecisionMachine) -> list[str]:
     """Warnings about settings that may cause a loss of data or locks, as sentences."""
-    found = [f"{address}: {risk}" for address, view in views.items() if view for risk in view.risks.values()]
+    found = list(report.warnings)
     if not machine.setting("quarantine"):
         found.append("quarantine is off: after a loss of data two clients can hold one lock at a time")
     return found

@@ -32,6 +32,24 @@ STOP_EVICTION = (
     "A full Redis then refuses the writes of other programs too, and still refuses publishes. If another program uses "
     "it as a cache, move Simpul instead: see docs/operate/shared-redis.md#move-to-a-redis-of-its-own"
 )
+FSYNC_IN_REWRITE = (
+    "Set no-appendfsync-on-rewrite no on every server. All programs' writes then also wait for the disk during a "
+    "rewrite. See docs/operate/redis-settings.md#change-a-setting"
+)
+SHOW_FSYNC = (
+    "Make sure that every server has appendonly yes and appendfsync always. Then accept this risk, or grant "
+    "+config|get, which also reveals the passwords of Redis. See docs/reference/redis-user.md"
+)
+REQUIRE_REPLICA = (
+    "Set SIMPUL_IN_SYNC_MIN=1 on every node. Unless each primary has two replicas, writes then stop while any server "
+    "is down"
+)
+OTHER_REDIS = "Only another Redis cures that: see what the provider promises for a failover"
+OWN_DATABASE = (
+    "Give Simpul a database or a Redis of its own. The keys of an existing cluster must move: see "
+    "docs/operate/shared-redis.md#use-a-database-of-its-own"
+)
+ALLOW_SCAN = "Grant +scan on every server. See docs/reference/redis-user.md"
 SET_MAXMEMORY = (
     "Set it above current use on every server, with room to grow: the limit applies to other programs too. "
     "See docs/operate/redis-settings.md#set-a-memory-limit"

@@ -1,6 +1,7 @@
 """Checks whether Simpul can work on a server: for every new connection of a node, and for `simpul check`."""
 
 import asyncio
+from collections.abc import Awaitable, Callable
 
 import hiredis
 
@@ -26,10 +27,16 @@ async def read_info(line: Line, timeout_s: float) -> bytes:
     return info
 
 
-async def examine(send: Send, server: Server, info: bytes, rights: Rights) -> Offers:
+CheckRisks = Callable[[str], Awaitable[None]]
+"""Raises DialError or SimpulError if the primary at an address must not be used."""
+
+
+async def examine(
+    send: Send, server: Server, info: bytes, rights: Rights, check_risks: CheckRisks | None = None
+) -> Offers:
     """What a server offers, if it is a primary of the kind that REDIS_URL names and has all that is required.
 
-    Raises DialError, StoreLoading, StoreReadOnly, and the errors of `send` and of `Rights.check`.
+    Raises DialError, StoreLoading, StoreReadOnly, and the errors of `send`, `check_risks` and `Rights.check`.
     """
     found, fields = incarnation.parse(info), incarnation.fields_of(info)
     mode = fields.get("server_mode") or fields.get("redis_mode")
@@ -42,6 +49,8 @@ async def examine(send: Send, server: Server, info: bytes, rights: Rights) -> Of
         raise DialError(f"it is one server of a Redis Cluster: write REDIS_URL as {_url(server, 'cluster')}")
     if not found.is_writable_primary:
         raise StoreReadOnly(reason=f"its role is {found.role}")
+    if check_risks is not None:
+        await check_risks(server.address)  # before the test of the permissions, which writes a key
     untested = await rights.check(send, server)
     return await ask_offers(send, info, untested)
 

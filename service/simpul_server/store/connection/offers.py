@@ -1,7 +1,7 @@
 """What a Redis server offers beyond what Simpul requires, and which risks follow from what it lacks.
 
-Providers block commands, leave fields out of INFO and evict keys. A node still works there. Its log, its
-metrics, `simpul status` and `simpul check` all take the risks from here.
+Providers block commands, leave fields out of INFO and evict keys. A node's log, its metrics, `simpul status` and
+`simpul check` all take the risks from here. `store.risks` decides whether a node may use such a server.
 """
 
 import asyncio
@@ -30,6 +30,7 @@ GUARDS = (
 )
 """The names of the risks that are metrics. The others depend on settings that a link reads only when it connects."""
 COMMANDS_UNTESTED = "commands_untested"
+_ONLY_AS_PRIMARY = "cannot be used with replica"
 FAILOVER_LOSES = "a failover loses what the replica had not received yet"
 
 
@@ -53,6 +54,8 @@ class Risk(NamedTuple):
     effect: str
     action: str
     breaks: tuple[Promise, ...]
+    accepted_as: str = ""
+    """Its name in SIMPUL_ACCEPT_RISKS. Such a risk is refused or accepted, and only the others are warnings."""
 
     @property
     def allows_two_holders(self) -> bool:
@@ -86,6 +89,15 @@ class Offers:
 
     def with_info(self, info: bytes) -> "Offers":
         return replace(self, info=fields_of(info))
+
+    def with_aof_enabled(self) -> "Offers":
+        """For a server with `appendonly yes`. INFO says otherwise while it loads its data or a full copy."""
+        return replace(self, info={**self.info, "aof_enabled": "1"})
+
+    @property
+    def hidden_ids(self) -> str:
+        """The names of the server's ids that INFO lacks; empty if it has both."""
+        return self._absent("run_id", "master_replid")
 
     @property
     def maxmemory_policy(self) -> str:
@@ -147,9 +159,13 @@ class Offers:
                 "with everysec, Valkey and Redis 7 may confirm a write before it is on the disk, so a crash of the "
                 "machine can lose the last second of acknowledged writes"
             )
-            return [Risk("fsync_early", cause, effect, advice.FSYNC_ALWAYS, kept)]
+            return [Risk("fsync_early", cause, effect, self._fsync_cure, kept, "crash")]
         cause, effect = "SIMPUL_DURABILITY=fsync is not supported here", "responses do not wait for the disk"
         return [] if self.can_fsync else [Risk("fsync_absent", cause, effect, advice.ENABLE_WAITAOF, kept)]
+
+    @property
+    def _fsync_cure(self) -> str:
+        return advice.SHOW_FSYNC if self.appendfsync == UNKNOWN else advice.FSYNC_ALWAYS
 
     @property
     def _may_confirm_fsync_early(self) -> bool:
@@ -164,8 +180,34 @@ class Offers:
         """`guards_off`, the probes that could not run, and what a restart or a failover loses."""
         off = self.guards_off
         locks = "" if any(risk.allows_two_holders for risk in off) else "; locks stay safe"
-        losses = (risk._replace(effect=risk.effect + locks) for risk in self._durability())
+        losses = (risk._replace(effect=risk.effect + locks) for risk in (*self._crash(), *self.unconfirmed_replicas))
         return [*off, *self._untested(), *losses]
+
+    def risks_with(self, durability: str) -> list[Risk]:
+        """`risks` for a node with this SIMPUL_DURABILITY."""
+        if durability != "fsync":
+            return self.risks
+        if not self.can_fsync:
+            return self.risks + self.fsync_off
+        risks = [risk for risk in self.risks if risk.accepted_as != "crash"]  # responses wait for the disk
+        if self.appendfsync == "no":
+            cause, effect = "SIMPUL_DURABILITY=fsync with appendfsync no", "Redis never fsyncs, so writes are refused"
+            risks.insert(0, Risk("fsync_disabled", cause, effect, advice.FSYNC_ALWAYS, ()))
+        return risks + self.fsync_off
+
+    @property
+    def unconfirmed_replicas(self) -> list[Risk]:
+        """The risk of a primary on which a node cannot wait for replicas, if it may have any."""
+        if not self.shows_replicas:
+            cause, action = "INFO does not show its replicas", advice.OTHER_REDIS
+            effect = "responses wait for no replica, so a failover can lose acknowledged messages"
+        elif self.replicas and not self.allows("WAIT"):
+            cause, effect, action = "it has replicas and refuses WAIT", FAILOVER_LOSES, advice.ALLOW_WAIT
+        elif self.replicas and self._absent("role", "run_id", "master_replid", "master_repl_offset"):
+            cause, effect, action = "INFO does not show what its replicas have", FAILOVER_LOSES, advice.OTHER_REDIS
+        else:
+            return []
+        return [Risk("failover_loses", cause, effect, action, (Promise.MESSAGES_KEPT,), "failover")]
 
     @property
     def notes(self) -> list[str]:
@@ -188,28 +230,28 @@ class Offers:
         cause, action = f"maxmemory-policy {policy}", advice.STOP_EVICTION
         if policy.startswith("allkeys-"):
             effect = "one holder of a lock is not promised, because a full Redis evicts held locks, and messages too"
-            yield Risk("evicts_any_key", cause, effect, action, _BY_EVICTION)
+            yield Risk("evicts_any_key", cause, effect, action, _BY_EVICTION, "eviction")
         elif policy.startswith("volatile-"):
             effect = (
                 "a full Redis evicts keys with a TTL. A lock keeps one holder, and messages and schedules stay. But a "
                 "holder can lose its lock and a waiter its place, a repeated request can run twice, a `once` job twice "
                 "or not again after a failure, and cached values can vanish or outlive the invalidation of their tag"
             )
-            yield Risk("evicts_expiring_keys", cause, effect, action, (Promise.NOTHING_EVICTED,))
+            yield Risk("evicts_expiring_keys", cause, effect, action, (Promise.NOTHING_EVICTED,), "eviction")
         elif policy != "noeviction":
             effect = "it is not known whether Redis evicts held locks. If it does, one holder of a lock is not promised"
             action = f"Look the policy up at the provider. {action}"
-            yield Risk("eviction_unknown", cause, effect, action, _BY_EVICTION)
+            yield Risk("eviction_unknown", cause, effect, action, _BY_EVICTION, "eviction")
 
     def _identity(self) -> Iterator[Risk]:
-        if absent := self._absent("run_id", "master_replid"):
+        if absent := self.hidden_ids:
             effect = (
                 "the guard against replaced data is partly off. A restart or failover that changes no id is noticed "
                 "only by the token counters. If it loses a grant, and breaks no connection or takes the granting "
                 "node with it, one holder of a lock is not promised"
             )
             action = "Check the fencing token at the protected resource"
-            yield Risk("identity_incomplete", f"INFO lacks {absent}", effect, action, (Promise.ONE_HOLDER,))
+            yield Risk("identity_incomplete", f"INFO lacks {absent}", effect, action, (Promise.ONE_HOLDER,), "failover")
 
     def _memory(self) -> Iterator[Risk]:
         if absent := self._absent("maxmemory", "used_memory"):
@@ -217,39 +259,25 @@ class Offers:
             action = "Set an alert on its memory at the provider"
             yield Risk("memory_unknown", f"INFO lacks {absent}", effect, action, (Promise.ROOM_FOR_LOCKS,))
 
-    def _durability(self) -> Iterator[Risk]:
-        kept, always = (Promise.MESSAGES_KEPT,), advice.FSYNC_ALWAYS
+    def _crash(self) -> Iterator[Risk]:
+        kept = (Promise.MESSAGES_KEPT,)
         if self.is_aof_incomplete:
             cause = "the first rewrite of the append-only file has not ended"
             effect = "a restart with appendonly yes would lose the keys of all programs"
             yield Risk("aof_incomplete", cause, effect, advice.AWAIT_FIRST_REWRITE, ())
         if self.appendonly == "no":
             effect = "a crash loses what came after the last snapshot, and without snapshots a restart loses everything"
-            yield Risk("restart_loses", "appendonly no", effect, advice.ENABLE_AOF, kept)
+            action = advice.ENABLE_AOF if self.appendfsync == "always" else f"{advice.ENABLE_AOF}. {self._fsync_cure}"
+            yield Risk("restart_loses", "appendonly no", effect, action, kept, "crash")
         elif self.appendfsync == "everysec":
             effect = "a crash loses up to 1 s of acknowledged publishes"
-            yield Risk("crash_loses", "appendfsync everysec", effect, always, kept)
+            yield Risk("crash_loses", "appendfsync everysec", effect, advice.FSYNC_ALWAYS, kept, "crash")
         elif self.appendfsync == "no":
-            yield Risk(
-                "crash_loses", "appendfsync no", "a crash loses what the system had not written yet", always, kept
-            )
-        elif UNKNOWN in (self.appendfsync, self.appendonly):
-            effect = "it is unknown what a crash loses"
-            yield Risk(
-                "crash_unknown",
-                "its persistence settings are not visible",
-                effect,
-                "See the provider's documentation",
-                kept,
-            )
-        if not self.shows_replicas:
-            effect = "responses wait for no replica, so a failover can lose acknowledged messages"
-            action = "See what the provider promises for a failover"
-            yield Risk("failover_loses", "INFO does not show its replicas", effect, action, kept)
-        elif self.replicas and not self.allows("WAIT"):
-            yield Risk("failover_loses", "it has replicas and refuses WAIT", FAILOVER_LOSES, advice.ALLOW_WAIT, kept)
-        elif self.replicas and self._absent("role", "run_id", "master_replid", "master_repl_offset"):
-            yield Risk("failover_loses", "INFO does not show what its replicas have", FAILOVER_LOSES, "", kept)
+            effect = "a crash loses what the system had not written yet"
+            yield Risk("crash_loses", "appendfsync no", effect, advice.FSYNC_ALWAYS, kept, "crash")
+        elif (self.appendonly, self.appendfsync) != ("yes", "always"):
+            cause, effect = "its persistence settings are not visible", "it is unknown what a crash loses"
+            yield Risk("crash_unknown", cause, effect, advice.SHOW_FSYNC, kept, "crash")
 
     def _absent(self, *names: str) -> str:
         return " and ".join(name for name in names if not self.info.get(name))
@@ -258,6 +286,11 @@ class Offers:
 async def ask_offers(send: Send, info: bytes, untested: Mapping[str, str]) -> Offers:
     """Try the optional commands on the server whose reply to INFO this is. Raises the errors of `send`."""
     replies = zip(OPTIONAL, await asyncio.gather(*(send(*words) for words in OPTIONAL.values())), strict=True)
-    allowed = {name: reply for name, reply in replies if not isinstance(reply, hiredis.ReplyError)}
+    allowed = {name: reply for name, reply in replies if not _is_refusal(reply)}
     fields = fields_of(info)
     return Offers(fields, allowed, untested, await is_aof_incomplete(send, fields))
+
+
+def _is_refusal(reply: object) -> bool:
+    """A replica refuses WAIT and WAITAOF for its role. That shows that it has them, and that the user may."""
+    return isinstance(reply, hiredis.ReplyError) and _ONLY_AS_PRIMARY not in str(reply)

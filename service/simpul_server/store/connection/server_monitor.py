@@ -3,7 +3,7 @@
 import asyncio
 import contextlib
 import logging
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import Any
 
 import hiredis
@@ -13,7 +13,7 @@ from simpul_server.errors import SimpulError
 from simpul_server.runtime.clock import steady_s
 from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection.clock_watch import ClockWatch
-from simpul_server.store.connection.examination import examine, write_refusal
+from simpul_server.store.connection.examination import CheckRisks, examine, write_refusal
 from simpul_server.store.connection.memory_limit import MemoryLimit, refuse_long_lease
 from simpul_server.store.connection.offers import Offers, Risk
 from simpul_server.store.connection.redis_permissions import Rights, Send
@@ -35,9 +35,13 @@ class ServerMonitor:
         memory_percent_max: int,
         lease_memory_percent_max: int,
         waits_for_fsync: bool,
+        accepted_risks: Collection[str],
+        check_risks: CheckRisks | None,
     ) -> None:
         """`send` sends a packed command on the admitted connection."""
         self._waits_for_fsync = waits_for_fsync
+        self._accepted_risks = accepted_risks
+        self._check_risks = check_risks
         self._rights = rights
         self._send = send
         self.memory = MemoryLimit(memory_percent_max, self._refresh_memory)
@@ -55,7 +59,7 @@ class ServerMonitor:
         If the server refuses writes, this returns that error.
         """
         cause = await write_refusal(send, self._rights)
-        self._update_offers(server.address, await examine(send, server, info, self._rights))
+        self._update_offers(server.address, await examine(send, server, info, self._rights, self._check_risks))
         self.update_memory(info)
         return cause
 
@@ -91,11 +95,11 @@ class ServerMonitor:
         return self.offers.guards_off + (self.offers.fsync_off if self._waits_for_fsync else [])
 
     def _update_offers(self, address: str, offers: Offers) -> None:
-        """Record the server's features, and log each safeguard that has become unavailable."""
+        """Record the server's features, and log each safeguard that has become unavailable, unless that is accepted."""
         known = self.guards_off
         self.offers, self.may_evict = offers, offers.maxmemory_policy != "noeviction"
         for risk in self.guards_off:
-            if risk not in known:
+            if risk not in known and risk.accepted_as not in self._accepted_risks:
                 log.warning("Redis at %s: %s", address, risk)
 
     def check_clock(self, address: str, info: Mapping[str, str], sent_at: float) -> None:

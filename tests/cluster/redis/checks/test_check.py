@@ -3,6 +3,7 @@
 import pytest
 
 from tests.cluster.redis.check_command import broken_promises, checked
+from tests.cluster.redis.risks.safe_redis import STRICT
 from tests.harness.network.redis_proxy import is_keyless_script, proxied
 from tests.harness.redis.redis_servers import Watched, ask, redis_cluster
 from tests.harness.support import DEFAULT_FLAVOUR, cluster, free_port, redis_server, wait_until
@@ -28,7 +29,8 @@ def test_check_reports_the_guarantees_at_risk_from_each_eviction_policy_and_a_sh
     assert broken_promises(server.url) == {"nothing_evicted"}
     ask(server, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru")
     assert broken_promises(server.url) == {"one_holder", "nothing_evicted", "messages_kept"}
-    assert "Set maxmemory-policy noeviction" in checked(server.url)[1]
+    assert "Set maxmemory-policy noeviction" in checked(server.url, **STRICT)[1]
+    assert "allkeys-lru" not in checked(server.url)[1], "an accepted risk is no warning"
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from tests.cluster.redis.check_command import broken_promises, checked
-from tests.cluster.redis.reported_status import in_sync_ports, risks, status_text
+from tests.cluster.redis.reported_status import in_sync_ports, risks
+from tests.cluster.redis.risks.safe_redis import STRICT
 from tests.harness.redis.redis_servers import ask, redis_cluster
 from tests.harness.redis.used_redis import SLOW_KEY_US, assert_has_application_keys, crash_and_restart, used_redis
 from tests.harness.support import DEFAULT_FLAVOUR, FLAVOURS, RedisServer, cluster, redis_server, wait_until
@@ -135,15 +136,15 @@ def test_check_warns_of_an_evicting_replica_with_priority_0_in_a_redis_cluster(t
 
 @pytest.mark.first_cases(1)
 @pytest.mark.parametrize("durability", ["replicas", "primary"])
-def test_status_warns_of_an_evicting_replica_until_it_is_corrected(tmp_path: Path, durability: str) -> None:
+def test_node_lists_an_evicting_replica_until_it_is_corrected(tmp_path: Path, durability: str) -> None:
     with used_redis(tmp_path) as (primary, replica):
         ask(replica, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru")
         with cluster(tmp_path, primary.url, nodes=1, SIMPUL_DURABILITY=durability) as (node,):
             wait_until(lambda: durability == "primary" or in_sync_ports(node), "the replica to be verified")
             warning = f"{replica.address} has maxmemory-policy allkeys-lru"
-            wait_until(lambda: warning in status_text(node), "the warning")
+            wait_until(lambda: warning in risks(node).get("replica_evicts", ""), "the risk")
             ask(replica, "CONFIG", "SET", "maxmemory-policy", "noeviction")
-            wait_until(lambda: "replica_evicts" not in risks(node), "the warning to end")
+            wait_until(lambda: "replica_evicts" not in risks(node), "the risk to end")
 
 
 def test_check_notes_a_missing_maxmemory_and_keeps_the_promise(server: RedisServer) -> None:
@@ -160,8 +161,8 @@ def test_check_of_a_full_cache_also_reports_its_eviction_policy(server: RedisSer
     ask(server, "SET", "page", "x" * 10_000_000)
     limit = int(ask(server, "INFO", "memory")["used_memory"] * 1.1)
     ask(server, "CONFIG", "SET", "maxmemory", limit, "maxmemory-policy", "allkeys-lru")
-    exit_code, output = checked(server.url)
-    assert exit_code == 1
+    exit_code, output = checked(server.url, **STRICT)
+    assert (exit_code, "85 % of its memory" in output) == (1, True)
     assert "maxmemory-policy allkeys-lru" in output
     assert "refuses the writes of other programs" in output
     assert "#move-to-a-redis-of-its-own" in output

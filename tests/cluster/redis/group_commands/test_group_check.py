@@ -125,9 +125,9 @@ def test_check_reports_the_settings_of_a_server_that_is_not_the_primary(tmp_path
     with replication_group(tmp_path, (DEFAULT_FLAVOUR,) * 3, "--appendfsync", "always") as group:
         assert all(checked(group.url, "--json")[1]["promises"].values())
         ask(group.servers[2], "CONFIG", "SET", "maxmemory-policy", "allkeys-lru")
-        _, text = checked(group.url)
-        assert "at risk a lock has one holder" in text
-        assert f"{group.servers[2].address}: maxmemory-policy allkeys-lru" in text
+        assert "at risk a lock has one holder" in checked(group.url)[1]
+        exit_code, text = checked(group.url, SIMPUL_ACCEPT_RISKS="")
+        assert (exit_code, f"Redis at {group.servers[2].address} has the risk eviction" in text) == (1, True), text
 
 
 def test_check_warns_of_a_small_backlog_until_its_advice_is_followed(tmp_path):

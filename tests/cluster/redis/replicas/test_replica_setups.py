@@ -138,8 +138,9 @@ def test_check_and_node_warn_of_a_loss_if_info_hides_the_replicas(tmp_path: Path
     with primary_with(tmp_path, ()) as (primary, _), proxied(primary, *hidden) as proxy:
         ask(primary, "CONFIG", "SET", "appendonly", "yes", "appendfsync", "always")
         assert "messages_kept" in broken_promises(proxy.url)
-        output = checked(proxy.url)[1]
-        assert (CAN_LOSE in output, "no replica:" in output) == (True, False), output
+        assert "no replica:" not in checked(proxy.url)[1]
+        exit_code, output = checked(proxy.url, SIMPUL_ACCEPT_RISKS="crash")
+        assert (exit_code, "risk failover (INFO does not show its replicas)" in output) == (1, True), output
         with cluster(tmp_path, proxy.url, nodes=1) as (node,):
             assert CAN_LOSE in risks(node)["failover_loses"]
 

@@ -34,7 +34,8 @@ def test_a_node_works_without_optional_commands_and_fields_and_says_which_guards
         off = {"eviction_unknown", "identity_incomplete", "memory_unknown"}
         (view,) = node.get("/cluster").json["redis"].values()
         assert risks_in_metrics(node) == off == view["risks"].keys() - {"restart_loses"}
-        assert all(node.log.read_text().count(view["risks"][name]) == 1 for name in off)
+        logged = {name: node.log.read_text().count(view["risks"][name]) for name in off}
+        assert logged == {"eviction_unknown": 0, "identity_incomplete": 0, "memory_unknown": 1}, "two are accepted"
         server.kill()
         server.start()
         wait_until(lambda: generation(node) == 2, "the restart to be noticed")
@@ -63,13 +64,12 @@ def test_a_lost_grant_is_not_given_again_by_another_node_where_no_id_changes(tmp
         assert generation(second) == 2
 
 
-def test_a_policy_that_evicts_locks_is_reported_in_log_status_and_metrics(tmp_path, server):
-    with cluster(tmp_path, server.url, nodes=1) as (node,):
+def test_a_policy_that_evicts_locks_is_reported_in_log_and_metrics(tmp_path, server):
+    with cluster(tmp_path, server.url, nodes=1, SIMPUL_ACCEPT_RISKS="crash") as (node,):
         assert risks_in_metrics(node) == set()
         ask(server, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru")
         wait_until(lambda: risks_in_metrics(node) == {"evicts_any_key"}, "the metric")
         wait_until(lambda: NOT_PROMISED in node.log.read_text(), "the log")
-        assert NOT_PROMISED in node.get("/cluster").json["warnings"][0]
         assert node.get("/readyz").status == 200
 
 

@@ -11,7 +11,8 @@ from simpul_server.decisions.replicated.commands import ChangeSetting, Request
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.status import inspection
 from simpul_server.decisions.status.copy_risks import risks_of
-from simpul_server.store.connection.advice import FSYNC_ALWAYS
+from simpul_server.decisions.status.inspection import RedisReport
+from simpul_server.store.connection.advice import FSYNC_ALWAYS, SHOW_FSYNC
 from simpul_server.store.connection.offers import GUARDS, Offers
 
 SAFE = {"run_id": "a", "master_replid": "b", "maxmemory": "0", "used_memory": "1", "maxmemory_policy": "noeviction"}
@@ -60,7 +61,8 @@ def test_each_setting_that_may_lose_data_is_one_risk(settings, words, allows_two
 def test_fsync_is_warned_of_where_waitaof_may_confirm_too_early(version, appendfsync, is_warned):
     server = Offers({**SAFE, "redis_version": version}, {"CONFIG": [b"appendfsync", appendfsync], "WAITAOF": [1, 0]})
     found = risks_of(server, None, None, "fsync", {}, has_electors=False)
-    assert [(risk.name, risk.action) for risk in found] == [("fsync_early", FSYNC_ALWAYS)] * is_warned
+    action = FSYNC_ALWAYS if appendfsync else SHOW_FSYNC
+    assert [(risk.name, risk.action) for risk in found] == [("fsync_early", action)] * is_warned
     assert server.fsync_off == found, "the log has the same warning"
     without_fsync = risks_of(server, None, None, "replicas", {}, has_electors=False)
     assert "fsync_early" not in [risk.name for risk in without_fsync]
@@ -73,13 +75,15 @@ def test_locks_are_not_called_safe_where_they_are_evicted():
 
 def test_only_a_cluster_without_quarantine_is_warned_of_locks() -> None:
     machine = DecisionMachine()
-    assert inspection.warnings({"r:2": None}, machine) == []
+    assert inspection.warnings(RedisReport({"r:2": None}, []), machine) == []
     machine.apply(1, commands.encode(Request("off", ChangeSetting("quarantine", 0))))
-    assert [one.partition(":")[0] for one in inspection.warnings({}, machine)] == ["quarantine is off"]
+    (warning,) = inspection.warnings(RedisReport({}, []), machine)
+    assert warning.startswith("quarantine is off")
 
 
 async def test_redis_views_survive_a_primary_that_is_removed_during_the_inspection() -> None:
     links = [SimpleNamespace(address=address, incarnation=None) for address in ("old:1", "new:1")]
     primaries: Any = SimpleNamespace(links=links)
     asyncio.get_running_loop().call_soon(links.pop, 0)
-    assert await inspection.redis(primaries, DecisionMachine(), "primary") == {"old:1": None, "new:1": None}
+    report = await inspection.redis(primaries, DecisionMachine(), "primary")
+    assert report.views == {"old:1": None, "new:1": None}
