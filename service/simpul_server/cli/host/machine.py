@@ -84,7 +84,7 @@ def settings_in(path: Path) -> dict[str, str]:
     """The variables of a node.env. It warns of everything that systemd would skip. Raises Failure or OSError."""
     text = read_node_env(path)
     if text.encode() != path.read_bytes():
-        note(f"save {path} as UTF-8 without a byte order mark: systemd skips its first line, or all lines")
+        note(f"save {path} as UTF-8 without a byte order mark: systemd skips its first line, or refuses it")
     settings = {}
     for number, line in enumerate(map(str.strip, text.split("\n")), 1):
         name, equals, value = line.partition("=")
