@@ -42,6 +42,7 @@ def commands(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[tuple[str,
     monkeypatch.setattr(releases, "run", lambda *command: ran.append(command) or "1")
     monkeypatch.setattr(releases, "_next_step", lambda _: "")
     monkeypatch.setattr(safety, "node_obstacle", lambda _: "")
+    monkeypatch.setattr(safety, "require_accepted_risks", lambda _: None)
     monkeypatch.setattr(safety, "is_running", lambda _: False)
     monkeypatch.setattr(safety, "query", refuse_connection)
     monkeypatch.setattr(backups, "schedule", lambda *_, **__: None)

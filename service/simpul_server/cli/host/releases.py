@@ -97,6 +97,7 @@ def _make_redis_safe(machine: Machine) -> None:
     if machine.is_in_group:
         redis_settings.update_servers(machine)
         start_command.install()
+    safety.require_accepted_risks(machine.settings)
 
 
 def _complete(machine: Machine, release: Path) -> None:

@@ -3,6 +3,7 @@
 A function whose name ends in `obstacle` returns what is wrong, or no text. It may also raise Failure.
 """
 
+import asyncio
 import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -11,6 +12,10 @@ from typing import Any
 from simpul_server.cli.common import Failure, note
 from simpul_server.cli.host.machine import Machine, is_running, wait_for
 from simpul_server.cli.node_requests import Node, NodeAway, Refusal
+from simpul_server.settings.config import Config
+from simpul_server.store.connection.dial import DialError
+from simpul_server.store.risks.rule import refusal_text
+from simpul_server.store.risks.survey import unaccepted_hazards
 
 QUERY_TIMEOUT_S = 3.0
 LOCK = "simpul/host-maintenance"
@@ -75,6 +80,17 @@ def require_stopped_nodes(machine: Machine) -> None:
         except Failure:
             continue
         raise Failure(f"the node at {url} still runs. Stop all nodes first. Nothing was changed")
+
+
+def require_accepted_risks(settings: Config) -> None:
+    """Raises Failure if a node with these settings would refuse its Redis, and so would never become ready."""
+    try:
+        hazards = asyncio.run(unaccepted_hazards(settings))
+    except DialError as error:
+        raise Failure(f"the node keeps its release, because Redis cannot be checked: {error}") from None
+    if hazards:
+        reason = refusal_text(hazards, settings)
+        raise Failure(f"the node keeps its release, because the new one would refuse Redis: {reason}")
 
 
 @contextmanager

@@ -95,6 +95,7 @@ def _group_of(machine: Machine) -> tuple[RedisSetup, Config]:
 def _make_redis_safe(machine: Machine, in_group: Config) -> None:
     start_command.require_replaceable()
     redis_settings.update_servers(machine)
+    safety.require_accepted_risks(in_group)
 
 
 def _health_obstacle(machine: Machine) -> str:
