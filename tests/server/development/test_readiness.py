@@ -5,8 +5,8 @@ import logging
 
 import pytest
 
-from simpul_server.decisions.generations.layout_2 import MIGRATION_NOTICE
 from simpul_server.development import readiness
+from simpul_server.migrations.layout_2.writes import MIGRATION_NOTICE
 from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend
 
 READY = 200, {"ready": True, "locks": {"ok": True}}

@@ -8,11 +8,13 @@ from typing import Any
 
 import pytest
 
-from simpul_server.decisions.generations import layout_2, layouts
+from simpul_server.decisions.generations import layouts
 from simpul_server.decisions.generations.layouts import Layouts
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.error_registry import OutcomeUnknown, StoreUnsettled
 from simpul_server.keys import COUNTER_BITS, Keys
+from simpul_server.migrations.layout_2 import migration as layout_2_migration
+from simpul_server.migrations.layout_2 import writes as layout_2
 from tests.harness.in_process.fenced_redis import FencedRedis, Log
 from tests.harness.nodes.releases import LAYOUT_2_BUILD
 from tests.harness.support import RedisServer
@@ -91,7 +93,7 @@ async def test_a_long_migration_says_what_it_does_and_goes_on_where_it_was(
     migration: Migration, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(layouts, "STRETCH_S", -1)
-    monkeypatch.setattr(layouts, "SCAN_COUNT", 100)
+    monkeypatch.setattr(layout_2_migration, "SCAN_COUNT", 100)
     key = migration.partition.messages + b"long"
     migration.client.hset(key, mapping={f"\1{number}": "1.1763890000123 cook" for number in range(1000)})
     leader, said = migration.leader(), []
