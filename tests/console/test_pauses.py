@@ -1,7 +1,5 @@
 """The console shows which topics are paused, and which have lost messages."""
 
-from collections.abc import Iterator
-
 import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
@@ -25,16 +23,6 @@ def pauses(node: NodeProcess) -> None:
     node.ok("/queue/settings", topic="mail", dead_letter_topic="graves")
     add_dead_letters(node, "mail", "no such address")
     wait_until(lambda: ready_count(node, "graves") == 1, "the letter to move")
-
-
-@pytest.fixture
-def old_node(page: Page, node: NodeProcess) -> Iterator[None]:
-    """The node refuses the order `paused` as unknown, as one of 0.15.0 behind the same balancer does."""
-    unknown_order = f"{node.url}/queues?sort=unknown"
-    page.route("**/queues?sort=paused*", lambda route: route.continue_(url=unknown_order))
-    page.reload()
-    yield
-    page.unroute_all(behavior="ignoreErrors")
 
 
 def row(page: Page, text: str) -> Locator:
@@ -65,22 +53,6 @@ def test_schedules_page_marks_pauses_of_topics_and_subscriptions(page: Page) -> 
     page.keyboard.press("Enter")
     expect(row(page, "daily")).to_have_count(1)
     expect(row(page, "daily")).to_contain_text(f"{BILLING} paused")
-
-
-@pytest.mark.usefixtures("old_node")
-def test_now_and_schedules_work_if_a_node_refuses_the_order_paused(page: Page) -> None:
-    expect(page.get_by_text("Paused:")).to_have_text("Paused: graves (deliveries; 1 message)")
-    open_page(page, "schedules")
-    expect(row(page, "daily")).to_have_count(3)
-
-
-@pytest.mark.usefixtures("old_node")
-def test_topics_page_says_why_an_old_node_refuses_the_order_paused(page: Page) -> None:
-    open_page(page, "topics")
-    page.get_by_label("First").select_option("paused")
-    expect(page.get_by_role("alert")).to_contain_text("This node cannot list paused topics first")
-    page.get_by_label("First").select_option("name")
-    expect(row(page, "graves")).to_be_visible()
 
 
 @pytest.mark.parametrize("listing", ["fails", "hangs"])

@@ -62,9 +62,7 @@ def apply(run: Runner, *operations: Operation, request_id: str = "", fingerprint
     known = run.keys_of("", request_id)
     keys = [known[name] for name in SHARED]
     of_request = (f"of-{request_id}" if request_id else "") if fingerprint is None else fingerprint
-    argv: list[Any] = [run.fence, CHANNEL, 0, "", of_request, run.keep_ms]
-    if run.latest_ms:  # a call by hand may leave it out
-        argv.append(run.latest_ms)
+    argv: list[Any] = [run.fence, CHANNEL, 0, "", of_request, run.keep_ms, run.latest_ms or 0]
     places: dict[tuple[tuple[str, str], ...], int] = {}
     for operation in operations:
         if operation.parts not in places:

@@ -34,6 +34,7 @@ FURTHER_SCRIPTS = {
     "/cache/invalidate": "cache.begin_tag_removal cache.remove_tagged cache.remove_up_to_version",
     "/cache/put": "cache.put_combined",
     "/cache/rate-limit": "cache.rate_limit_combined",
+    "/cache/rate-limits": "cache.rate_limits",
 }
 """The writing scripts of an operation that its own module does not declare."""
 ESSENTIAL = {

@@ -2,8 +2,7 @@
 
 It fails on any failed request, lost or repeated message, repeated token, second holder, or error in a node's log. Each
 release leads the other for a while, and gets a snapshot from it. One node goes back in between, and so do the scripts
-if the layout is the same: once beside a node of the release, and once without. A release before 0.15.0 cannot run the
-new scripts, so instead all its nodes go back after a rollback.
+if the layout is the same: once beside a node of the release, and once without.
 """
 
 import asyncio
@@ -14,10 +13,9 @@ import tempfile
 import threading
 import time
 import uuid
-from collections import Counter
 from contextlib import ExitStack
 from functools import partial
-from itertools import cycle, product
+from itertools import cycle
 from pathlib import Path
 
 from simpul import AsyncSimpul
@@ -27,11 +25,9 @@ from simpul_server.limits import SIGNALS_MAX
 from simpul_server.store.lua_build.bundle import shipped
 from tests.cluster.upgrade_load import Load
 from tests.harness.clients.counting_client import CountingClient
-from tests.harness.network.plain_balancer import plain_balancer
 from tests.harness.nodes.edited_releases import active, simpul
-from tests.harness.nodes.releases import COMMITS, LATEST, Release, commits_since
+from tests.harness.nodes.releases import LATEST, Release
 from tests.harness.support import DEADLINE_S, ROOT, NodeProcess, founders, redis_server, running, wait_until
-from tests.upgrade.released_locks import ReleasedLocks, released_locks
 
 ROUNDS = 15
 """Of each client, after each step."""
@@ -41,17 +37,14 @@ _SUBSCRIPTIONS = ("mail", "audit")
 class FullLoad(Load):
     """Adds clients that compete and wait, and holds and deliveries that last through all steps."""
 
-    def __init__(self, nodes: list[NodeProcess], released: ReleasedLocks, balancer_url: str) -> None:
+    def __init__(self, nodes: list[NodeProcess]) -> None:
         super().__init__(nodes)
         self.work |= {f"rival {name}": partial(self._compete, name) for name in "ab"}
         self.work |= {f"worker {name}": partial(self._consume, name) for name in _SUBSCRIPTIONS}
         self.work |= {"modes": self._modes, "keeper": self._keep, "publisher": self._publish, "counter": self._count}
         self.work |= {"durable job": self._run_durable_job, "batches": self._run_batch}
-        self.work |= {"concurrent puts": self._put_concurrently, "released locks": self._lock_with_released_client}
+        self.work |= {"concurrent puts": self._put_concurrently}
         self.work |= {"concurrent rate limits": self._limit_concurrently}
-        self._released = released
-        self._routes = {"direct": [node.url for node in nodes], "balanced": [balancer_url]}
-        self.combined_acquires: dict[str, Counter[str]] = {}
         self.writer = CountingClient(nodes[0].url, timeout=3 * DEADLINE_S)  # it waits for a node that restarts
         self._addresses = cycle([AsyncSimpul(node.url)._nodes for node in nodes])
         self.limiter = CountingClient(nodes[0].url, timeout=3 * DEADLINE_S)
@@ -158,10 +151,6 @@ class FullLoad(Load):
 
         await asyncio.gather(*map(hold, names))
 
-    def _lock_with_released_client(self, _: dict[str, int]) -> None:
-        for route, urls in self._routes.items():
-            self.combined_acquires[route] = self._released.hold_several(urls)
-
     def _run_durable_job(self, last: dict[str, int]) -> None:
         """One attempt of a job that lasts through many steps of the roll: a step, and a wait that a signal ends."""
         number, count = divmod(last.get("attempts", 0), SIGNALS_MAX)
@@ -247,7 +236,7 @@ class Roll:
         print(f"{time.monotonic() - self._began:5.1f} s  {after}", flush=True)
         self._load.goes_on(ROUNDS)
 
-    def run(self, *, reads_shared_lines: bool) -> None:
+    def run(self) -> None:
         self._goes_on("all nodes run the release")
         old, leader = active(self._nodes[0]), self.leader()
         first, last = (node for node in self._nodes if node is not leader)
@@ -259,7 +248,7 @@ class Roll:
             early = simpul(ROOT, "scripts", "activate", "--url", first.url, "--wait", "2")
             assert early.returncode != 0, "activated while a node cannot read the layout"
             assert active(first) == old
-        elif old != shipped().version and reads_shared_lines:
+        elif old != shipped().version:
             staged = simpul(ROOT, "scripts", "stage", "--url", first.url)
             assert staged.returncode == 0, staged.stderr
             self.scripts("activate", shipped().version, shipped().version)  # with mixed nodes, it must be named
@@ -269,9 +258,6 @@ class Roll:
         self.scripts("activate", shipped().version)
         if old != shipped().version and same_layout:
             self.scripts("rollback", old)
-            if not reads_shared_lines:
-                for is_new, node in product((False, True), self._nodes):
-                    self.restart(node, is_new=is_new)
             self.scripts("activate", shipped().version)
         elif not same_layout:
             assert simpul(ROOT, "scripts", "rollback", "--url", first.url).returncode != 0, "data would be stranded"
@@ -287,18 +273,13 @@ def roll(commit: str, folder: Path) -> None:
         server = stack.enter_context(redis_server(folder / "redis"))
         nodes = stack.enter_context(running([release.install(node) for node in founders(folder, server.url)]))
         stack.callback(_show_errors, nodes)
-        balancer_url = stack.enter_context(plain_balancer(nodes, folder))
-        load = FullLoad(nodes, stack.enter_context(released_locks(release.python_path)), balancer_url)
+        load = FullLoad(nodes)
         with load.running():
-            Roll(release, nodes, load).run(reads_shared_lines=commit in commits_since("0.15.0"))
+            Roll(release, nodes, load).run()
         load.judge()
     print(f"no request failed; rounds: {dict(load.done)}; asked another node: {dict(load.retried)}")
     for calls, client in (("puts", load.writer), ("rate limits", load.limiter)):
         print(f"requests with combined {calls}: {client.combined_sent} sent, {client.combined_stored} accepted")
-    for route, counts in load.combined_acquires.items():
-        print(f"combined acquires of the released client, {route}: {counts['sent']} sent, {counts['granted']} granted")
-        if commit == COMMITS["0.12.0"]:
-            assert counts["granted"], "the client got no offer that it could remember"
 
 
 def _show_errors(nodes: list[NodeProcess]) -> None:

@@ -2,7 +2,7 @@
 -- admissions (see lib/sliding_window).
 --
 -- A retry must report the time of the original admission, which cache.correct_rate_limit needs. That time is stored in the
--- request's outcome (see lib/idempotency) beside the reply and not in it, so that the scripts of 0.12.0 can repeat the reply too.
+-- request's outcome (see lib/idempotency) beside the reply.
 -- Replies:
 --   STORE_NEARLY_FULL: a limit has no log yet, and memory is too short to create one
 local Clock = require("lib.clock")

@@ -105,7 +105,7 @@ async def put_many(caches: CacheContext, request: PutManyRequest) -> PutManyDone
     """
     by_partition = await _checked(caches, request)
     is_evictable = request.evictable is True
-    # A client retries its request without `evictable` if a node of 0.4.0 refuses the field.
+    # The fingerprints in stored outcomes ignore `evictable`.
     identity = identity_of("cache.mput", msgspec.structs.replace(request, evictable=UNSET), request.request_id)
 
     async def store(partition: Partition, items: list[_Item]) -> Reply:

@@ -54,7 +54,7 @@ class TagSweeper(background.Daemon, work="sweep of tags"):
             await self.sweep(written, only_grown=True)
 
     async def sweep(self, tag_keys: Iterable[bytes], *, only_grown: bool = False) -> None:
-        """Sweep these tags. Those that Redis or the scripts of an earlier release refuse are left to a later sweep."""
+        """Sweep these tags. Those that Redis refuses are left to a later sweep."""
         for key in tag_keys:
             if partition := self._partitions.get(key[: self._name_at]):
                 tag = Place(partition, key[self._name_at :])

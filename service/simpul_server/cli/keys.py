@@ -166,7 +166,7 @@ def _confirm_enforcement(node: Node, *, is_agreed: bool) -> None:
     pages = from_each(node, nodes.values(), "/access/keys", _QUERY_TIMEOUT_S)
     rows = [("node", "address", "requests", "latest", "ago")]
     for name, url in nodes.items():
-        clients = pages[url]["without_key"] if pages[url] else listing.get("without_key_by_node", {}).get(url)
+        clients = pages[url]["without_key"] if pages[url] else listing["without_key_by_node"].get(url)
         if clients is None:
             note(f"{name} does not respond: its clients are unknown")
         for client in clients or ():
@@ -188,8 +188,7 @@ def _confirm_enforcement(node: Node, *, is_agreed: bool) -> None:
 def _lifetime_s(node: Node, key_id: str) -> int | None:
     """The original lifetime of a key; None if it had no expiry."""
     for key in node.get("/access/keys")["keys"]:
-        # Nodes of earlier releases do not report the original expiry.
-        ends_at_ms = key.get("first_expires_at_ms", key["expires_at_ms"])
+        ends_at_ms = key["first_expires_at_ms"]
         if key["key_id"] == key_id and ends_at_ms:
             return int(ends_at_ms - key["created_at_ms"]) // 1000
     return None

@@ -15,7 +15,7 @@ from simpul_server.tls.expiry import is_issuer
 
 SCRIPT_NAME = "install-certs.sh"
 
-# This is a shell script, because a host of 0.5.0 has no command for it and cannot be upgraded after the expiry.
+# This is a shell script, because it must run on any release: a host cannot be upgraded after the expiry.
 # Everything is in a function, so that the shell has read all of it before a command can read standard input.
 _SCRIPT = """\
 #!/bin/sh

@@ -13,7 +13,7 @@ import click
 from simpul.cli.options import Seconds
 
 from simpul_server.cli.common import WIDTH, Failure, ListingGroup, Misuse, json_option, note
-from simpul_server.cli.node_requests import Node, NodeAway, Refusal, from_each, in_container, node_option
+from simpul_server.cli.node_requests import Node, NodeAway, Refusal, from_each, node_option
 from simpul_server.cli.table import table, when
 from simpul_server.cluster.upgrade import FIX_SCRIPT, Installation, activation_obstacle
 from simpul_server.store.lua_build.lua_header import SYNTAX_ERROR, BundleError
@@ -74,8 +74,6 @@ def _cluster_sets(node: Node) -> dict[str, Any]:
     members = _scripts_of_nodes(node)
     for version, info in page["sets"].items():
         info["loaded"] = {installation.name: _loaded(version, loaded) for installation, loaded in members}
-    if any(installation.script_set and loaded is None for installation, loaded in members):
-        note(f"nodes up to 0.7.0 show what they have loaded only at their own URLs. Run:\n{in_container('scripts')}")
     return {"url": node.url, "fence": page["fence"], "layout": page["layout"], "sets": page["sets"]}
 
 
@@ -89,8 +87,8 @@ def _scripts_of_nodes(node: Node) -> list[_NodeScripts]:
         if page is not None:
             shipped, loaded = page["shipped"], {version: info["loaded"] for version, info in page["sets"].items()}
         elif report["heard_ms"] is not None and report["heard_ms"] <= cluster["settings"]["owner_silent_ms"]:
-            shipped, loaded = report["shipped"], report.get("loaded")
-        members.append(_NodeScripts(Installation(report["name"], url, report.get("votes", True), shipped), loaded))
+            shipped, loaded = report["shipped"], report["loaded"]
+        members.append(_NodeScripts(Installation(report["name"], url, report["votes"], shipped), loaded))
     return sorted(members)
 
 
@@ -276,7 +274,7 @@ def _print_activation(node: Node, response: Any, as_json: bool, outcome: str) ->
 def _automatic_set(node: Node) -> str | None:
     """The set that the leader activates by itself. None if there is none, or if that is unknown."""
     page = _scripts_page(node)
-    if not page or not page.get("auto_activates") or _syntax_error(page, page["shipped"]):
+    if not page or not page["auto_activates"] or _syntax_error(page, page["shipped"]):
         return None
     try:
         installed = {report["shipped"] for report in node.get("/cluster")["nodes"].values()}

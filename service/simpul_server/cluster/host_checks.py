@@ -131,7 +131,6 @@ class HostChecks:
     async def _fetch(self, node: NodeId) -> list[Finding]:
         network = self._member.network
         response = await request_once(network, node, PATH, b"", PEER_TIMEOUT_S, response_bytes_max=RESPONSE_BYTES_MAX)
-        # A node of an earlier release refuses the path.
         return [] if response is None or response.refusal else _decode(response.body)
 
 

@@ -11,7 +11,7 @@ from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
 from simpul_server.cluster.fields import DECISION_ERRORS, NodeChanged, Url
 from simpul_server.decisions.authority import Authority
-from simpul_server.error_registry import MemberNotMoved, MemberUnknown, NodeOutdated
+from simpul_server.error_registry import MemberNotMoved, MemberUnknown
 
 
 class MoveNodeRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -32,7 +32,7 @@ _URL = "http://127.0.0.1:8004"
     memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     path="/cluster/move-node",
-    errors=(*DECISION_ERRORS, MemberUnknown, MemberNotMoved, NodeOutdated),
+    errors=(*DECISION_ERRORS, MemberUnknown, MemberNotMoved),
     examples=(Example({"url": "http://127.0.0.1:8002", "to": _URL}, NodeChanged(True, _URL)),),
 )
 async def move_node(authority: Authority, request: MoveNodeRequest, caller: Caller) -> NodeChanged:

@@ -33,7 +33,7 @@ FORWARD_QUEUE_MAX = 10_000
 FORWARD_DEADLINE_S = 2.0
 RESPONSE_BYTES_MAX = 4 << 20
 REQUEST_BYTES_MAX = 512 << 10
-"""Maximum size of one command in the log. Nodes up to 0.6.0 propose and accept half as much."""
+"""Maximum size of one command in the log."""
 
 _encoder = msgspec.msgpack.Encoder()
 _batch_decoder = msgspec.msgpack.Decoder(list[bytes])

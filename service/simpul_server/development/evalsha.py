@@ -76,8 +76,6 @@ _AUTOMATIC_ARGS = frozenset(
     )
 )
 """Arguments that the user does not give."""
-_ALIASES = {"token": "tokens", "taker": "consumer_id"}
-"""Other names of arguments, for scripts that have no argument with the first name."""
 _OF_MESSAGE = ("id", "delay_ms", "data")
 """These may be given for each of several messages if the script takes a `batch`."""
 _OF_RATE_LIMIT = {
@@ -227,7 +225,6 @@ def _parse(script: LuaScript, words: Iterable[str]) -> dict[str, list[str]]:
     given: dict[str, list[str]] = {}
     for word in words:
         field, equals, value = word.partition("=")
-        field = field if field in accepted else _ALIASES.get(field, field)
         if not equals or field not in accepted:
             raise _misuse(script, f"{word!r} is not understood")
         if field in given and field not in repeating:
@@ -330,6 +327,8 @@ def _keys(script: LuaScript, places: list[Place], job_places: list[Place]) -> tu
     else:
         item_places = places
     built += (key(name, place) for place in item_places for name in repeated)
+    if repeated == ["job_stream"] and script.writes:
+        built.append(places[0].partition.evictable)  # the eviction index follows the streams
     return tuple(built)
 
 

@@ -2,10 +2,7 @@
 
 import pytest
 
-from simpul_server.decisions.node import reporter
-from simpul_server.decisions.replicated import commands
 from tests.cluster.lock_requests import acquire, acquire_held
-from tests.simulator.releases import newer_scripts
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 TWO_HOURS_MS = 7_200_000
@@ -95,31 +92,3 @@ def test_a_node_that_returns_after_a_long_pause_counts_again(cluster: TimedClust
     absent.node.crash()
     restart_leader_and_redis(cluster, [leader, other])
     assert acquire_held(other, "bob")["code"] == "lock_quarantine"
-
-
-@pytest.mark.release
-@pytest.mark.parametrize("dead_node_is_old", [True, False])
-@on_virtual_time
-def test_no_node_is_suspended_while_a_member_has_release_0_4_0(cluster: TimedCluster, dead_node_is_old: bool) -> None:
-    leader, dead, other = cluster.leader_and_followers()
-    old, real = (dead if dead_node_is_old else other).url, reporter.Report  # each test has a process of its own
-    reporter.Report = lambda **fields: real(
-        **fields | {"log_version": 5 if fields["node"] == old else commands.VERSION}
-    )
-    cluster.pass_time(3)
-    dead.node.crash()
-    cluster.pass_time(LEASES_END_S)
-    assert leader.node.context.member.machine.state.version <= 5
-
-
-@pytest.mark.slow
-@on_virtual_time
-def test_no_node_is_suspended_until_the_upgrade_is_completed(cluster: TimedCluster) -> None:
-    """A node that is stopped to go back to its former release must still be able to read the log."""
-    for node in cluster.nodes:
-        node.upgrade(newer_scripts())
-    leader, going_back, _ = cluster.leader_and_followers()
-    cluster.pass_time(3)
-    going_back.stop()
-    cluster.pass_time(LEASES_END_S)
-    assert leader.node.context.member.machine.state.version <= 5

@@ -113,7 +113,6 @@ def test_distant_cluster_is_upgraded_node_by_node(
 ) -> None:
     require_commit(LATEST)
     release = Release(LATEST, tmp_path)
-    # At this distance, nodes of 0.14.0 find each other only at the default ports.
     founders = DistantNodes(tmp_path, lines, redis_url, has_default_peer_ports=True).founders()
     with running([release.install(node) for node in founders]) as nodes, traffic(nodes) as wait_for_calls:
         for node in nodes:

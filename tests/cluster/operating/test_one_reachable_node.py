@@ -17,7 +17,6 @@ from simpul.cli.main import cli
 
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.nodes.edited_releases import STEP_OF_TWO, active, release, scripts_of, upgrade
-from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.redis.replication_group import PATIENT, replication_group
 from tests.harness.support import (
     DEADLINE_S,
@@ -25,8 +24,6 @@ from tests.harness.support import (
     RedisServer,
     cluster,
     free_port,
-    keep_delegation,
-    running,
     shared_cluster,
     wait_until,
 )
@@ -261,19 +258,6 @@ def test_data_of_a_lost_cluster_is_adopted(
     shell.forward(node)
     shell.ok(f"adopt {cluster_id} --quarantine-ms 0")
     node.wait_for("/readyz")
-
-
-@pytest.mark.release
-@covers("scripts activate", "scripts list")
-def test_node_of_0_7_0_activates_and_the_list_names_the_line_that_works(
-    shell: Shell, tmp_path: Path, server: RedisServer
-) -> None:
-    node = Release(COMMITS["0.7.0"], tmp_path).install(NodeProcess(tmp_path, server.url, METRICS_PORT="0"))
-    with running([node]):
-        keep_delegation(node, {})
-        shell.forward(node)
-        assert f"{active(node)} is active" in shell.ok("scripts activate")
-        assert f"{_IN_COMPOSE} scripts\n" in shell.run("scripts list").stderr
 
 
 @covers("redis failover", "redis wait")

@@ -3,10 +3,9 @@
 from contextlib import ExitStack
 
 from tests.cluster.redis_group.status import acquire, message_ids, publish, require_held, wait_for_text
-from tests.harness.nodes.raft_cluster import ended, leader_of, others
-from tests.harness.nodes.releases import COMMITS, Release
+from tests.harness.nodes.raft_cluster import leader_of, others
 from tests.harness.redis.replication_group import PATIENT, GroupMember, server_states
-from tests.harness.support import ROOT, cluster, founders, running, wait_until, wait_until_serving
+from tests.harness.support import cluster, founders, wait_until
 
 
 def restart_with(nodes, redis_url):
@@ -84,37 +83,6 @@ def test_first_start_refuses_servers_with_data_of_their_own(tmp_path, group):
         assert [server.info()["master_port"] for server in group.servers] == [0, 0, 0]
     finally:
         node.stop()
-
-
-def test_cluster_without_a_group_goes_back_to_0_17_0_after_a_snapshot(tmp_path, group):
-    primary, replica, _ = group.servers
-    primary.kept_client().replicaof("NO", "ONE")
-    replica.kept_client().replicaof("127.0.0.1", primary.port)
-    earlier = Release(COMMITS["0.17.0"], tmp_path)
-    with running([earlier.install(node) for node in founders(tmp_path, primary.url, 1, **PATIENT)]) as (node,):
-        node.stop()
-        del node.command
-        node.install(ROOT)
-        node.start()
-        publish(node, "kept")
-        wait_for_text(node, "redis", f"'in_sync': ['{replica.address}']")
-        assert node.post("/cluster/fail-over", {}).json["code"] == "failover_refused"
-        for _ in range(17):
-            node.ok("/cluster/settings", name="snapshot_entries", value=16)
-        wait_until(lambda: node.get("/raft/state").json["snapshot_index"], "a snapshot")
-        assert primary.kept_client().keys("simpul:group-*") == primary.kept_client().keys("*:rounds") == []
-        node.stop()
-        wait_until_serving(earlier.install(node).start())
-        assert message_ids(node) == ["kept"]
-
-
-def test_0_17_0_refuses_the_folder_of_a_cluster_that_has_used_a_group(tmp_path, group, node):
-    primary, *_ = group.wait_until_in_sync(node)
-    node.stop()
-    node.env["REDIS_URL"] = primary.url
-    Release(COMMITS["0.17.0"], tmp_path).install(node).spawn()
-    assert ended(node) != 0
-    assert "it has log version 7, and this release reads up to 6" in node.log.read_text()
 
 
 def test_refused_first_choice_lists_the_running_primary_as_overwritten(tmp_path, group):

@@ -8,7 +8,6 @@ two calls something happens. Use it first for a rule of queues or caches. For lo
 import asyncio
 import itertools
 from collections.abc import Callable
-from dataclasses import replace
 from inspect import iscoroutinefunction
 from types import SimpleNamespace
 from typing import Any, cast
@@ -184,14 +183,6 @@ class DirectNode:
             await self.scripts.call(_INSTALL, partition, floor=floor, cluster_id="c", lost_ms=0)
         self.scripts.calls.clear()
         return self
-
-    def hide_arguments(self, script_name: str, *names: str) -> None:
-        """Activate a set in which one script seems to lack these arguments, as in an earlier release."""
-        script = shipped().scripts[script_name]
-        args = tuple(arg._replace(name=f"hidden_{arg.name}") if arg.name in names else arg for arg in script.args)
-        scripts = {**shipped().scripts, script_name: replace(script, args=args)}
-        earlier = replace(shipped(), version=f"{script_name} without {names}", scripts=scripts)
-        self.scripts.activate(earlier, GENERATION, b"%d.set" % GENERATION)
 
     async def ask(self, path: str, caller: Caller = PRESENT, /, **body: Any) -> Any:
         """Send a request and return the response. Raises the refusal."""

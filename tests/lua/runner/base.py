@@ -127,6 +127,8 @@ class BaseRunner:
         keys = [
             self.keys_of(key_name, request_id)[key.removeprefix("other_")] for key_name in names for key in repeated
         ]
+        if repeated == ["job_stream"] and script.writes:
+            keys.append(self.partition.evictable)
         given = {
             "keep_ms": self.keep_ms,
             "highest_token": int(self.fence.partition(".")[0] or 0) << COUNTER_BITS,

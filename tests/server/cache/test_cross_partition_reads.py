@@ -70,7 +70,7 @@ async def test_no_value_is_served_from_a_partition_with_another_fence(filled: Di
     assert await filled.caches.cross_partition_reader.read(keys) is None
 
 
-async def test_a_read_during_a_return_to_earlier_scripts_is_done_by_partition(filled: DirectNode) -> None:
+async def test_a_read_during_the_activation_of_a_set_without_the_twin_is_done_by_partition(filled: DirectNode) -> None:
     earlier = {name: script for name, script in shipped().scripts.items() if name != "cache.get_across"}
     script_set = replace(shipped(), version="earlier", scripts=earlier)
     # The same happens when a call is sent again, because the activation has changed the fence.

@@ -335,13 +335,12 @@ def test_the_audit_log_names_keys_and_no_secrets(guarded: Guarded) -> None:
     assert key.rsplit("_", 1)[1] not in "".join(texts)
 
 
-def test_a_founder_that_never_started_is_named_when_the_first_key_is_made(tmp_path: Path) -> None:
+def test_the_first_key_is_made_although_a_founder_never_started(tmp_path: Path) -> None:
     settings = {"SIMPUL_ACCESS": "keys", "SIMPUL_CLUSTER_SECRET": SECRET}
     with (
         redis_server(tmp_path / "redis") as server,
         running(founders(tmp_path, server.url, 3, **settings)[:2]) as nodes,
     ):
         body = {"name": "test", "digest": Credential.make().digest.hex(), "allow": ["lock:use:"]}
-        refused = nodes[0].post("/access/create-key", body, **bearer(ROOT))
-    assert refused.json["code"] == "node_outdated", refused.body
-    assert refused.json["node"] not in ("n1", "n2")
+        created = nodes[0].post("/access/create-key", body, **bearer(ROOT))
+    assert created.status == 200, created.body

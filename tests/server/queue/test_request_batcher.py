@@ -112,7 +112,7 @@ def roll_back(node: DirectNode) -> None:
     node.scripts.activate(replace(shipped(), version="earlier", scripts=earlier), GENERATION, b"%d.set" % GENERATION)
 
 
-async def test_scripts_of_an_earlier_release_serve_each_request_alone(direct_node: DirectNode) -> None:
+async def test_a_set_without_the_twins_serves_each_request_alone(direct_node: DirectNode) -> None:
     roll_back(direct_node)
     assert [one["ok"] for one in await together(direct_node, "publish", *messages(4))] == [True] * 4
     taken = await together(direct_node, "consume", *[{}] * 4)

@@ -150,18 +150,11 @@ def test_task_series_are_bounded_and_expire(monkeypatch: pytest.MonkeyPatch) -> 
     assert attempts(found) == {}
 
 
-@pytest.mark.parametrize("obstacle", ["full Redis", "old scripts"])
-async def test_heartbeat_returns_cancellations_when_its_report_cannot_be_stored(
-    direct_node: DirectNode, obstacle: str
-) -> None:
+async def test_heartbeat_returns_cancellations_when_its_report_cannot_be_stored(direct_node: DirectNode) -> None:
     await direct_node.ask("/queue/publish", topic="t", id="job", data=1)
     await direct_node.ask("/queue/consume", topic="t", consumer="w")
     await direct_node.ask("/queue/cancel", topic="t", id="job")
-    if obstacle == "old scripts":
-        direct_node.scripts._active = {
-            name: script for name, script in direct_node.scripts._active.items() if "add_task" not in name
-        }
-    await direct_node.link.execute("CONFIG", "SET", "maxmemory", "1" if obstacle == "full Redis" else "0")
+    await direct_node.link.execute("CONFIG", "SET", "maxmemory", "1")
     try:
         response = await direct_node.ask("/queue/heartbeat", **heartbeat({"task": "ship", "done": 1}))
     finally:

@@ -4,12 +4,10 @@ import io
 from pathlib import Path
 
 import pytest
-from simpul import Simpul, SimpulError, current_job
+from simpul import Simpul, current_job
 
-from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.nodes.edited_releases import activate, stage
 from tests.harness.nodes.releases import COMMITS, Release
-from tests.harness.support import NodeProcess, RedisServer, running, wait_until
+from tests.harness.support import NodeProcess, RedisServer, running
 
 STEPS = 30
 _OLD_PROGRAM = f"""
@@ -31,26 +29,15 @@ sp.topic("orders").export_to(sys.stdout.buffer)
 """
 
 
-def _assert_send_names_its_release(sp: Simpul, code: str) -> None:
-    with pytest.raises(SimpulError, match=r"need release 0\.11\.0") as refusal:
-        sp.job("orders", "j").send("item")
-    assert refusal.value.code == code
-
-
 @pytest.mark.slow
 def test_new_worker_finishes_the_job_without_repeating_a_step(tmp_path: Path, server: RedisServer) -> None:
     release, node = Release(COMMITS["0.5.0"], tmp_path), NodeProcess(tmp_path / "node", server.url)
     own_command, own_env = node.command, dict(node.env)
     with running([release.install(node)]), Simpul(node.url) as sp:
         export = release.run(_OLD_PROGRAM, node.url)
-        _assert_send_names_its_release(sp, "field_unknown")
         node.stop()
         node.command, node.env = own_command, own_env
         node.start()
-        _assert_send_names_its_release(sp, "script_absent")
-        assert stage(node, shipped()).status == 200
-        wait_until(lambda: activate(node, shipped()).status == 200, "the scripts to be loaded")
-        wait_until(lambda: node.get("/scripts").json["version"] == shipped().version, "the scripts to be active")
         sp.topic("copy").import_from(io.BytesIO(export))
 
         def fulfil() -> list[str]:

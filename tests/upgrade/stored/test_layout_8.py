@@ -1,14 +1,12 @@
-"""A family that the scripts of 0.7.0 began follows the rules of sagas from the activation on."""
+"""A family that 0.7.0 began follows the rules of sagas after the upgrade."""
 
 from pathlib import Path
 
 import pytest
 
-from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.nodes.edited_releases import activate, stage
+from tests.harness.nodes.edited_releases import upgrade
 from tests.harness.nodes.releases import COMMITS, Release
-from tests.harness.support import RedisServer, running, wait_until
-from tests.upgrade.stored_data import StoredData
+from tests.harness.support import ROOT, NodeProcess, RedisServer, running, wait_until
 
 _COPY_WITH_OLD_CLIENT = """
 import io, sys, simpul
@@ -24,10 +22,7 @@ client.topic("top copy").import_from(file)
 def test_cleanup_of_an_old_family_waits_for_its_grandchild_also_in_the_export_of_an_old_client(
     tmp_path: Path, server: RedisServer
 ) -> None:
-    stored = StoredData(COMMITS["0.7.0"], tmp_path / "stored")
-    stored.into_redis(lambda _: server.kept_client())
-    node = stored.node("log", server.url)
-    stored.keep_redis_running(server.kept_client())
+    node = Release(COMMITS["0.7.0"], tmp_path).install(NodeProcess(tmp_path / "node", server.url))
 
     def deliver(topic: str) -> dict[str, str]:
         return {"topic": topic, "receipt": node.ok("/queue/consume", topic=topic, visibility_ms=3_600_000)["receipt"]}
@@ -48,16 +43,11 @@ def test_cleanup_of_an_old_family_waits_for_its_grandchild_also_in_the_export_of
         assert node.ok("/queue/redrive", topic="first", to="top", restart=True)["redriven"] == 1
         order = deliver("top")
         refund = node.ok("/queue/on-failure", **order, name="refund", message={"data": 1})["id"]
-        assert node.ok("/queue/steps", **order)["in_saga"]
         grandchild = call_child(call_child(order, "middle"), "bottom")
         (job,) = node.ok("/queue/export", topic="top")["messages"]
-        job["headers"]["simpul-saga"] = '{"is_undone":true}'
-        assert node.post("/queue/import", {"topic": "first", "messages": [job]}).json["code"] == "script_absent"
 
-        assert stage(node, shipped()).status == 200
-        wait_until(lambda: activate(node, shipped()).status == 200, "the scripts to be loaded")
-        wait_until(lambda: node.get("/scripts").json["version"] == shipped().version, "the scripts to be active")
-        assert node.post("/scripts/rollback", {}).status == 409
+        node.command = NodeProcess.command
+        upgrade(node, ROOT)
         node.ok("/queue/cancel", topic="top", id=job["id"])
         Release(COMMITS["0.7.0"], tmp_path).run(_COPY_WITH_OLD_CLIENT, node.url)
         wait_until(lambda: cleanups() == {("waiting", "bottom")}, "both cleanups to await the grandchild")

@@ -37,7 +37,7 @@ class RateLimitReset(msgspec.Struct):
     ok: Literal[True] = True
     """Always true, also if there was no count."""
     found: bool | UnsetType = UNSET
-    """Whether there was a count. It is missing while the scripts of release 0.11.0 are active."""
+    """Whether there was a count."""
 
 
 @operation(

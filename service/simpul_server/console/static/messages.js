@@ -35,15 +35,8 @@ export const sourceOf = ({ message: { headers = {} } }) =>
 /** In a dead-letter topic, letters are ready, or wait behind their ordering key. */
 export const isMovedLetter = (row, state) => ["ready", "waiting"].includes(state) && Boolean(sourceOf(row));
 
-/** A page of /queue/peek with the call of each job. During an upgrade, the active scripts may only have the plain page. */
-export async function describe(about, { newest_first, ...which }) {
-  try {
-    return await post("/queue/peek", { ...about, ...which, newest_first, describe: true });
-  } catch (error) {
-    if (!["script_absent", "field_unknown"].includes(error.code)) throw error;
-    return which.ids ? { messages: [] } : post("/queue/peek", { ...about, ...which });
-  }
-}
+/** A page of /queue/peek with the call of each job. */
+export const describe = (about, which) => post("/queue/peek", { ...about, ...which, describe: true });
 
 /** The beginning of a value as JSON in one line, with spaces at which it can wrap. */
 const previewOf = (data) => stringify(data).slice(0, PAYLOAD_SHOWN + 1)
@@ -95,15 +88,8 @@ export async function purge(which, most = Infinity) {
   }
 }
 
-/** Leaves the letters that somebody has redriven since the page showed them. Nodes and scripts before 0.13.0 cannot do that. */
-async function purgeDead(which) {
-  try {
-    return await purge({ ...which, state: "dead" });
-  } catch (error) {
-    if (error.code !== "field_invalid") throw error;
-    return purge(which);
-  }
-}
+/** Leaves the letters that somebody has redriven since the page showed them. */
+const purgeDead = (which) => purge({ ...which, state: "dead" });
 
 /** For the id of each of the first delayed messages, or of those in `ids`: whether it is a job that waits in a step. */
 async function readSuspended(about, ids) {

@@ -7,9 +7,6 @@ const PAUSED_LOADED = 100;
 
 const isPaused = (topic) => topic.paused_in || topic.paused_out;
 
-/** During an upgrade, a balancer may send a request to a node of 0.15.0, which refuses the order `paused`. */
-export const isOrderRefused = (error) => error?.status === 422 && error.field === "sort";
-
 export function pauseOf({ paused_in, paused_out }) {
   if (paused_in && paused_out) return "publishing and deliveries";
   return paused_in ? "publishing" : "deliveries";
@@ -23,11 +20,6 @@ export function PauseMark({ topic }) {
 
 /** The first paused topics and subscriptions whose names begin with `prefix`, and whether there may be more. */
 export async function loadPaused(prefix = "") {
-  try {
-    const paused = (await get("/queues", { sort: "paused", prefix, limit: PAUSED_LOADED })).topics.filter(isPaused);
-    return { paused, isCut: paused.length === PAUSED_LOADED };
-  } catch (error) {
-    if (isOrderRefused(error)) return { paused: [], isCut: false };
-    throw error;
-  }
+  const paused = (await get("/queues", { sort: "paused", prefix, limit: PAUSED_LOADED })).topics.filter(isPaused);
+  return { paused, isCut: paused.length === PAUSED_LOADED };
 }

@@ -8,11 +8,7 @@ export const TASKS_EVERY_MS = 5_000;
 const OTHER = "(other)";
 const PERIODS = [[15, "15 minutes"], [60, "hour"], [1440, "24 hours"]];
 
-/** Null during an upgrade, while the node or the scripts have no statistics. */
-export const loadFailingTasks = () => get("/tasks/failing").catch((error) => {
-  if (["script_absent", "not_found"].includes(error.code)) return null;
-  throw error;
-});
+export const loadFailingTasks = () => get("/tasks/failing");
 
 function runTime(value) {
   const ms = Number(Number(value).toPrecision(2));

@@ -7,7 +7,7 @@ generation. So the next call that passes finds the holds restored.
 
 import logging
 from collections import deque
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from math import ceil
 
@@ -44,11 +44,9 @@ _NOT_RESTORED = (
 
 
 class ClockControl:
-    def __init__(
-        self, machine: DecisionMachine, primaries: Primaries, time: TrustedTime, *, is_on: Callable[[], bool]
-    ) -> None:
-        """`time` is this node's own, so a new leader continues with what the previous one has sent. `is_on` returns
-        whether the active scripts check a bound on the real clock."""
+    def __init__(self, machine: DecisionMachine, primaries: Primaries, time: TrustedTime, *, is_on: bool) -> None:
+        """`time` is this node's own, so a new leader continues with what the previous one has sent. `is_on` is
+        false in tests whose scripts read a movable clock."""
         self.time = time
         self._machine = machine
         self._primaries = primaries
@@ -107,7 +105,7 @@ class ClockControl:
 
     async def _read(self, link: Link, *, of_each_partition: bool) -> None:
         partitions = self._primaries.partitions_of(link)
-        if not partitions or not self._is_on():
+        if not partitions or not self._is_on:
             self._accept(partitions, None)
             return
         asked = partitions if of_each_partition and self._primaries.has_one_address else partitions[:1]

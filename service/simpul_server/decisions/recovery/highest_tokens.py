@@ -29,7 +29,7 @@ class HighestTokens:
         self._numbers[partition.number] = max(self._numbers[partition.number], token)
 
     def learn(self, numbers: Iterable[int]) -> None:
-        """Add the result of `all` from another node. It is empty if that node has an earlier release."""
+        """Add the result of `all` from another node."""
         for number, token in enumerate(numbers):
             self._numbers[number] = max(self._numbers[number], token)
         self.grant_times.sample(self._numbers)

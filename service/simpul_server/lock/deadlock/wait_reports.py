@@ -28,7 +28,7 @@ class ReportedWait(msgspec.Struct, array_like=True, frozen=True):
     may_use: tuple[bytes, ...] = (b"",)
     """Prefixes of the lock names that this client may use."""
     is_standby: bool = False
-    """Whether the request has the longest timeout. Nodes of 0.5.0 neither send nor read this."""
+    """Whether the request has the longest timeout."""
 
 
 class WaitReport(msgspec.Struct, array_like=True, frozen=True):

@@ -160,12 +160,9 @@ class EventReader:
     # Messages from Redis
 
     def on_message(self, lock: bytes) -> None:
-        """Handle the message that an event was recorded for the lock with this key. Older script sets send the name of
-        the event instead."""
+        """Handle the message that an event was recorded for the lock with this key."""
         self._unread += 1
-        prefix = self.partition.lock
-        is_known = lock.startswith(prefix)
-        if self._unread >= UNREAD_MAX or not is_known or self._sink.is_watched(lock[len(prefix) :]):
+        if self._unread >= UNREAD_MAX or self._sink.is_watched(lock.removeprefix(self.partition.lock)):
             self._is_due.set()
 
     def read_soon(self) -> None:

@@ -36,8 +36,6 @@ _StoredPart = Literal["inflight", "delayed", "waiting", "urgent", "ready", "dead
 Part = Literal["inflight", "delayed", "waiting", "urgent", "ready", "released", "dead", "finished"]
 """In the order of reading. While deliveries are paused, messages move only to later parts, so none is missed.
 `released` are the cleanups of the jobs that have failed since the first page. They may be in a part that was read."""
-_AFTER_WAITING = b"\xff\xff"
-"""Sorts after every member of the waiting messages (`chain_field` in lua/queue/lib/storage/record.lua)."""
 _PARTS: tuple[Part, ...] = get_args(Part)
 _TIME_MS_MAX = 10**13 - 1
 """The record of a delivery has 13 digits for its time."""
@@ -58,7 +56,7 @@ class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=
     priority: Priority = 0
     key: Name | None = None
     headers: dict[str, str] | None = None
-    """Headers: strings by name, next to the payload. `simpul-journal` repeats parts of `journal` for older clients, and
+    """Headers: strings by name, next to the payload. `simpul-journal` repeats parts of `journal`, and
     `simpul-saga` has the job's place in its saga. An import removes both."""
     expires_ms: MomentMs | None = None
     """When it is removed and no longer delivered."""
@@ -125,10 +123,9 @@ class _Cursor(msgspec.Struct, array_like=True):
     member: bytes = b""
     place: Annotated[float, Meta(ge=0, le=2**53)] = 0
     began_ms: int = 0
-    """Redis time of the first page. 0 with older scripts, which have no cleanups."""
+    """Redis time of the first page."""
     urgent_member: bytes | None = None
-    """Replaces `member` while `released` reads the urgent messages. Nodes before 0.14.0 ignore it. They find nothing
-    after `_AFTER_WAITING` and go on to the next part, so nodes of both kinds cannot send an export back and forth."""
+    """Replaces `member` while `released` reads the urgent messages."""
 
     @property
     def stored_part(self) -> _StoredPart:
@@ -219,11 +216,8 @@ def _is_cleanup_since(message: ExportedMessage, began_ms: int) -> bool:
 def _following(cursor: _Cursor) -> _Cursor:
     """The beginning of the next part."""
     if cursor.part == "released" and cursor.urgent_member is None:
-        return _Cursor("released", _AFTER_WAITING, began_ms=cursor.began_ms, urgent_member=b"")
-    # The next page may come from an older node, which refuses a cursor with `released`.
-    later_parts = _PARTS[_PARTS.index(cursor.part) + 1 :]
-    part = next(part for part in later_parts if cursor.began_ms or part != "released")
-    return _Cursor(part, began_ms=cursor.began_ms)
+        return _Cursor("released", began_ms=cursor.began_ms, urgent_member=b"")
+    return _Cursor(_PARTS[_PARTS.index(cursor.part) + 1], began_ms=cursor.began_ms)
 
 
 def _cursor_in(text: str) -> _Cursor:

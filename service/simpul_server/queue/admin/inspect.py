@@ -110,10 +110,10 @@ class TopicState(msgspec.Struct):
     """Finished jobs that are still kept."""
     rate_held: bool | None = None
     """Whether some `delayed` messages are due, and only wait for `key_rate`. It may stay true for a minute after their
-    removal. null until the scripts of 0.12.0 are active."""
+    removal."""
     child_check: ChildCheck | None = None
     """Whether a node is about to check child jobs, which may make a parent or a cleanup ready. `soon`: a check is
-    running, or follows within 10 s. null until the scripts of 0.12.0 are active."""
+    running, or follows within 10 s."""
     explicit_defaults: list[str] | UnsetType = UNSET
     """The `settings` that somebody has set to the value of their default. Given only if there are any."""
 

@@ -1,7 +1,7 @@
-"""Carries cleanups, failed steps and children through the export of a client before 0.7.0.
+"""The header `simpul-journal` of the export format, which repeats a job's cleanups, failed steps and children.
 
-Such a client drops the fields of a journal that it does not know, but keeps all headers. So an exported message repeats
-these fields in a header, and an import takes them from there.
+Exports that a client before 0.7.0 wrote have these fields only there, so an import takes them from the header. An
+export also overwrites a publisher's header of that name if an import would trust it.
 """
 
 import msgspec

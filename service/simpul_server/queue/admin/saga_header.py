@@ -1,7 +1,7 @@
 """Carries a job's place in its saga through an export (lua/queue/lib/jobs/wind_down.lua).
 
-It is a header, because the clients of all releases keep headers, and drop fields that they do not know. A publisher
-may use the same name, so only a JSON object that begins with a field of `_Saga` counts as the state of a saga.
+The export format has it in a header. A publisher may use the same name, so only a JSON object that begins with a field
+of `_Saga` counts as the state of a saga.
 """
 
 from typing import Annotated, Any
@@ -41,7 +41,7 @@ class _WindDown(msgspec.Struct, forbid_unknown_fields=True):
 class _Saga(_Marks, forbid_unknown_fields=True):
     wind_down: _WindDown | None = None
     concurrent_waits: bool = False
-    """Repeats the journal's field, which clients before 0.9.0 drop."""
+    """Repeats the journal's field, which the exports of clients before 0.9.0 lack."""
     published_header: str | None = None
     """The publisher's header of the same name."""
 

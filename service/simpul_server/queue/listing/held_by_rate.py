@@ -34,5 +34,4 @@ async def _is_rate_the_only_limit(queues: QueueContext, topic: Counted) -> bool:
     settings = state.settings
     has_rate = bool(settings.rate or settings.rate_per_s)
     has_free_slot = settings.concurrency is None or state.inflight < settings.concurrency
-    # The counts of older scripts do not show a pause.
     return has_rate and has_free_slot and not settings.paused_out

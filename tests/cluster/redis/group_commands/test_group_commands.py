@@ -14,7 +14,6 @@ from tests.cluster.redis.group_commands.group_operator import (
     simpul,
 )
 from tests.harness.network.scripted_server import Request, ScriptedServer, json_response, response
-from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.redis.replication_group import PATIENT, ReplicationGroup, replication_group, server_states
 from tests.harness.support import NodeProcess, cluster, founders, running
 
@@ -90,16 +89,13 @@ def test_failover_that_may_lose_data_shows_progress_and_needs_consent(group, gro
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("version", ["current", "0.17.0"])
-def test_commands_explain_that_the_cluster_has_no_group(tmp_path, server, version):
+def test_commands_explain_that_the_cluster_has_no_group(tmp_path, server):
     (node,) = founders(tmp_path, server.url, 1)
-    if version in COMMITS:
-        Release(COMMITS[version], tmp_path).install(node)
     with running([node]):
         for command in ("failover", "wait"):
             result = simpul(node.url, "redis", command)
             assert result.exit_code == 1
-            assert "uses no replication group. This command needs nodes of 0.18.0 or later" in result.stderr
+            assert "uses no replication group. This command needs nodes whose" in result.stderr
 
 
 def _status(state_of_a: str, state_of_b: str) -> bytes:

@@ -1,11 +1,14 @@
-"""Outcomes and logs of rate limits pass between the scripts of 0.12.0 and these, in an upgrade and in a rollback."""
+"""The stored outcomes of rate limits are replayed, also those that the scripts of 0.12.0 stored."""
 
+import zlib
+
+import msgspec
 import pytest
 
 from simpul_server.store.lua_build import bundle
 from tests.harness.in_process.script_replies import kept_commands_of
 from tests.harness.nodes.releases import COMMITS, Release, require_commit
-from tests.lua.cache.rate_limits.rate_limit_calls import HOUR_MS, ask, moves_the_clock, reserve
+from tests.lua.cache.rate_limits.rate_limit_calls import HOUR_MS, moves_the_clock
 from tests.lua.runner import now_ms
 
 pytestmark = [pytest.mark.slow, moves_the_clock]
@@ -22,7 +25,8 @@ sys.stdout.buffer.write(bundle.pack(bundle.shipped()))
 def scripts(tmp_path_factory):
     require_commit(COMMITS["0.12.0"])
     packed = Release(COMMITS["0.12.0"], tmp_path_factory.mktemp("release")).run(PRINT_SCRIPTS)
-    return {"old": bundle.unpack(packed).scripts, "new": bundle.shipped().scripts}
+    _, _, old = msgspec.msgpack.decode(zlib.decompress(packed), type=tuple[int, list[int], list[bundle.LuaScript]])
+    return {"old": {script.name: script for script in old}, "new": bundle.shipped().scripts}
 
 
 def call(run, name, **more):
@@ -45,8 +49,8 @@ def call(run, name, **more):
 
 
 @pytest.mark.parametrize("name", ["cache.rate_limit", "cache.rate_limits"])
-@pytest.mark.parametrize(("keeper", "replayer"), [("old", "new"), ("new", "old"), ("new", "new")])
-def test_kept_outcome_replays_on_the_scripts_of_either_release(run, scripts, name, keeper, replayer):
+@pytest.mark.parametrize("keeper", ["old", "new"])
+def test_stored_outcome_of_either_release_is_replayed(run, scripts, name, keeper):
     for request_id, is_reserved in (("admission", False), ("reservation", True)):
         run.scripts = scripts[keeper]
         remaining, delay_ms, _ = call(run, name, request_id=request_id)
@@ -55,18 +59,8 @@ def test_kept_outcome_replays_on_the_scripts_of_either_release(run, scripts, nam
         run.advance_clock(5_000)
         before = run.snapshot()
 
-        run.scripts = scripts[replayer]
+        run.scripts = scripts["new"]
         replayed = call(run, name, request_id=request_id)
-        knows_time = replayer == "new" and (keeper == "new" or is_reserved)
+        knows_time = keeper == "new" or is_reserved
         assert replayed == (remaining, max(admitted_ms - now_ms(run), 0), admitted_ms if knows_time else 0)
         assert run.snapshot() == before
-
-
-def test_old_scripts_read_a_corrected_log(run, scripts):
-    admitted_ms = ask(run, cost=3, with_time=1).fields[4]
-    for change, remaining in ((-3, 3), (7, 0)):
-        run.scripts = scripts["new"]
-        run.call("cache.correct_rate_limit", "a", per_ms=HOUR_MS, admitted_ms=admitted_ms, change=change)
-        run.scripts = scripts["old"]
-        assert ask(run, cost=0).fields == [1, remaining, 0]
-    assert reserve(run) == 1

@@ -1,13 +1,9 @@
 """Redis confirms a node's large copy by the header of its entry, without reading the value."""
 
-from dataclasses import replace
-
 import pytest
 
 from simpul_server.cache.near.reading import LARGE_COPY_BYTES, UNSPLIT_KEYS_MAX
 from simpul_server.limits import PAYLOAD_BYTES_MAX
-from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.in_process.direct_node import GENERATION
 
 LARGE = "x" * LARGE_COPY_BYTES
 HOUR_MS = 3_600_000
@@ -58,11 +54,3 @@ async def test_mget_with_a_large_copy_returns_values_beyond_the_budget_of_one_ca
         await direct_node.ask("/cache/put", key=key, value=largest)
     response = await direct_node.ask("/cache/mget", keys=["{p}k", *keys], consistency="strong")
     assert [entry["value"] for entry in response["entries"]] == [LARGE] + [largest] * len(keys)
-
-
-@pytest.mark.parametrize("read", [get, mget])
-async def test_large_copy_is_confirmed_by_scripts_that_cannot_read_headers(direct_node, read):
-    await keep_copy(direct_node, LARGE)
-    earlier = replace(shipped(), version="earlier", scripts={"cache.get": shipped().scripts["cache.get"]})
-    direct_node.scripts.activate(earlier, GENERATION, b"%d.set" % GENERATION)
-    assert await read(direct_node) == LARGE

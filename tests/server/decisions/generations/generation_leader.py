@@ -2,6 +2,7 @@
 
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import AsyncMock
 
 from simpul_server.cluster.data_losses import recent_losses
 from simpul_server.decisions.generations.assembly import create_generation_control
@@ -40,7 +41,7 @@ class Leader:
     def begin_term(self) -> None:
         """Begin a term as another node would, with a fresh GenerationControl."""
         machine, redis = self.log.machine, self.redis
-        no_replicas = SimpleNamespace(is_supported_by_all=False)
+        no_replicas = SimpleNamespace(for_new_generation=AsyncMock(return_value=()))
         self.control = create_generation_control(
             machine,
             redis,
@@ -48,7 +49,7 @@ class Leader:
             redis.scripts,
             proposer=Proposer(machine, self.log, earlier_leases=self, in_sync=no_replicas),
             tokens=self.tokens,
-            clocks=ClockControl(machine, redis, TrustedTime(), is_on=lambda: False),
+            clocks=ClockControl(machine, redis, TrustedTime(), is_on=False),
             node_statuses=self,
             known_holds=self,
         )

@@ -111,9 +111,11 @@ class _Redis(FencedRedis):
 class _Replicas:
     """Gives each primary a complete, an excused and a lagging replica."""
 
-    is_supported_by_all = True
+    are_connected = True
 
     async def for_new_generation(self, connected, _):
+        if not self.are_connected:
+            return ()
         return tuple(
             InSync(primary.run_id, primary.replication_id, self._of(primary.run_id), 0)
             for primary in connected.values()
@@ -140,7 +142,7 @@ class History:
         self.log.decide(StageScripts(_NEXT_SET.version, pack(_NEXT_SET)))
         self.tokens, self.time = HighestTokens(), TrustedTime()
         self.replicas = _Replicas()
-        self.replicas.is_supported_by_all = self.random.random() < 0.8
+        self.replicas.are_connected = self.random.random() < 0.8
         self.interruption_rate = self.random.choice((0, 0.01, 0.04))
         self.backup = {}
         self.repair()
@@ -243,7 +245,7 @@ class History:
             redis.scripts,
             proposer=Proposer(machine, decisions=self, earlier_leases=self, in_sync=self.replicas),
             tokens=self.tokens,
-            clocks=ClockControl(machine, redis, self.time, is_on=lambda: True),
+            clocks=ClockControl(machine, redis, self.time, is_on=True),
             node_statuses=self,
             known_holds=self,
         )

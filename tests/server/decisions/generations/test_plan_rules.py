@@ -118,19 +118,17 @@ def test_earlier_primaries_stay_accepted_only_if_some_were_not_inspected(has_ins
 
 
 @pytest.mark.parametrize(
-    ("state", "new_sets", "is_intact", "is_supported", "is_needed"),
+    ("state", "new_sets", "is_intact", "is_needed"),
     [
-        pytest.param(State(layout=4), (), False, True, False, id="loss without replicas"),
-        pytest.param(State(), SETS, False, True, True, id="first replicas"),
-        pytest.param(State(in_sync=SETS), (), False, True, True, id="last replicas are gone"),
-        pytest.param(State(layout=3), (), True, False, False, id="intact, but a node may be of 0.1.0"),
-        pytest.param(State(layout=3), (), True, True, True, id="intact, and all nodes report support"),
-        pytest.param(State(layout=4), (), True, False, True, id="intact, and the layout proves support"),
+        pytest.param(State(), (), False, False, id="loss without replicas"),
+        pytest.param(State(), SETS, False, True, id="first replicas"),
+        pytest.param(State(in_sync=SETS), (), False, True, id="last replicas are gone"),
+        pytest.param(State(), (), True, True, id="intact"),
     ],
 )
-def test_begin_generation_is_proposed_only_where_needed(state, new_sets, is_intact, is_supported, is_needed):
+def test_begin_generation_is_proposed_only_where_needed(state, new_sets, is_intact, is_needed):
     new = NEW._replace(is_intact=is_intact)
-    assert plan.needs_begin_generation(state, new, new_sets, all_support_in_sync=is_supported) == is_needed
+    assert plan.needs_begin_generation(state, new, new_sets) == is_needed
 
 
 # Fences

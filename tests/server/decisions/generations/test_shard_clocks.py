@@ -25,7 +25,7 @@ class ShardingProxy:
             links=[self], is_cluster=False, has_one_address=True, partitions_of=lambda _: PARTITIONS
         )
         machine = SimpleNamespace(state=State())
-        self.clocks = clock_control.ClockControl(machine, primaries, trusted_time.TrustedTime(), is_on=lambda: True)
+        self.clocks = clock_control.ClockControl(machine, primaries, trusted_time.TrustedTime(), is_on=True)
 
     def time_s(self, partition):
         return NOW_S + self.ahead_s * (partition.number % 2)

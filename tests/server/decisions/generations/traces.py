@@ -45,7 +45,7 @@ class Scenario(History):
     def __init__(self, port):
         super().__init__(port, seed=0)
         self.interruption_rate = 0
-        self.replicas.is_supported_by_all = True
+        self.replicas.are_connected = True
         self._old_leases_ms = 2 * HOUR_MS
         self._output = []
         """Pairs of a text and the partitions to which it applies."""

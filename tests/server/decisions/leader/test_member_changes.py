@@ -7,8 +7,7 @@ from typing import Any, cast
 import pytest
 
 from simpul_server.decisions.leader import membership
-from simpul_server.decisions.leader.membership import LEARNERS_SINCE, Membership
-from simpul_server.error_registry import NodeOutdated
+from simpul_server.decisions.leader.membership import Membership
 from simpul_server.errors import SimpulError
 from tests.harness.in_process.raft_members import Member, Members
 from tests.harness.in_process.virtual_time import VIRTUAL_TIME, Backend, VirtualTime
@@ -99,13 +98,6 @@ async def test_new_disk_replaces_a_silent_learner_but_not_a_responding_member(
     assert cluster.learners == {f"{AT_D}#new"}
     assert await cluster.change("add", f"{cluster.one}#new") == "done"
     assert cluster.voters == {A, B, C}, "the voter that is gone keeps its vote until it is replaced"
-
-
-async def test_join_is_refused_until_every_member_supports_learners(cluster: Cluster) -> None:
-    cluster.report(cluster.lead, cluster.one, log_version=LEARNERS_SINCE - 1)
-    with pytest.raises(NodeOutdated) as refused:
-        await cluster.membership().add(D)
-    assert refused.value.fields["node"] == cluster.one.removeprefix("http://")
 
 
 async def test_a_member_leaves_or_loses_its_vote(cluster: Cluster) -> None:

@@ -122,7 +122,7 @@ class Leader:
             "policy": ExternalPolicy(member.runner, machine, decisions, primaries, member.statuses),
             "generation_control": self.redis,
             "membership": self,
-            "suspensions": Suspensions(machine, decisions, member.statuses, members=lambda: cluster.all, shipped=""),
+            "suspensions": Suspensions(machine, decisions, member.statuses, members=lambda: cluster.all),
             "in_sync": SimpleNamespace(reconcile=lambda: asyncio.sleep(0)),
         }
         self.reconciler = Reconciler(

@@ -8,7 +8,7 @@ import pytest
 
 from simpul_server.decisions.recovery import lease_file, leases
 from simpul_server.decisions.recovery.lease_file import LeaseRecord
-from simpul_server.decisions.recovery.leases import ENDED, UNCOUNTED, HoldDetails, KnownHold, Leases
+from simpul_server.decisions.recovery.leases import ENDED, HoldDetails, KnownHold, Leases
 from simpul_server.limits import LEASE_MS_SHORT
 from tests.harness.work import counting_lines
 
@@ -41,13 +41,6 @@ def test_reply_with_a_shorter_ttl_does_not_shorten_the_remembered_lease(clock: l
     assert made.left_ms() == 60_001
     made.ended(LOCK, OWNER, 7)
     assert made.left_ms() == 0, "and nothing once it is released"
-
-
-def test_a_re_entrant_hold_whose_releases_are_not_counted_is_waited_for_and_not_restored(clock: list[float]) -> None:
-    made = Leases()
-    made.granted(LOCK, OWNER, 7, "exclusive", 1_000, sent_at=100.0, details=HoldDetails(holds=3, exits=UNCOUNTED))
-    made.released_once(LOCK, OWNER, 7, HoldDetails(holds=2))
-    assert ([*made.known()], made.forgotten_end_at) == ([], 101.0)
 
 
 def test_a_later_grant_to_the_same_owner_is_waited_for_instead_of_the_hold_it_gave_up(clock: list[float]) -> None:

@@ -126,10 +126,9 @@ def test_quota_counts_each_put_and_ends_the_offer(combining_node: LoopNode, name
     assert (len(admissions), list(response)) == (5, ["ok", "versions"])
 
 
-def test_combining_is_not_offered_with_earlier_scripts(combining_node: LoopNode, name: Name, monkeypatch) -> None:
+def test_combining_is_not_offered_without_its_script(combining_node: LoopNode, name: Name, monkeypatch) -> None:
     scripts = combining_node.context.scripts
-    earlier = {script: arguments for script, arguments in scripts._arguments.items() if script != "cache.put_combined"}
-    monkeypatch.setattr(scripts, "_arguments", earlier)
+    monkeypatch.setattr(scripts, "_usable_names", scripts._usable_names - {"cache.put_combined"})
     assert not is_offered(combining_node, name())
 
 

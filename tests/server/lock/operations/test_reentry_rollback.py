@@ -2,13 +2,11 @@
 
 import asyncio
 from collections.abc import Callable
-from dataclasses import replace
 from typing import Any
 
 import pytest
 
 from simpul_server.api.caller import Caller
-from simpul_server.store.lua_build.bundle import shipped
 from tests.server.lock.operations.nodes import LockNode, at_once, lost
 
 LOCK = {"resource": "r", "owner": "alice"}
@@ -50,18 +48,6 @@ async def test_outcome_is_unknown_if_a_release_has_counted_the_refused_entry(
     one.link.after["lock.acquire"] = end_delegation_and_release
     assert (await one.refusal("acquire", **ENTRY, **more)).code == "outcome_unknown"
     assert (await two.ask("release", **LOCK))["holds"] == 0
-
-
-@pytest.mark.parametrize("more", [{}, {"request_id": "id"}], ids=["plain", "identified"])
-async def test_rollback_works_with_the_scripts_of_an_earlier_release(one: LockNode, more: dict[str, Any]) -> None:
-    """Their script does not know the argument `holds`."""
-    own = shipped().scripts["lock.withdraw"]
-    args = tuple(arg._replace(name="other") if arg.name == "holds" else arg for arg in own.args)
-    scripts = {**shipped().scripts, own.name: replace(own, args=args)}
-    one.scripts.activate(replace(shipped(), version="earlier", scripts=scripts), 1, b"1.set")
-    await one.ask("acquire", caller := DisconnectingCaller(), **ENTRY, **more)
-    await caller.leave()
-    assert await one.ask("acquire", resource="r", owner="bob", timeout=0)
 
 
 @pytest.mark.parametrize("more", [{}, {"request_id": "id"}], ids=["plain", "identified"])

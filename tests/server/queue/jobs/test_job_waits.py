@@ -1,13 +1,11 @@
 """Waits for jobs, results on a full Redis, and jobs while the scripts of an earlier release are active."""
 
 import asyncio
-from dataclasses import replace
 from typing import Any
 
 import pytest
 
-from simpul_server.store.lua_build.bundle import shipped
-from tests.harness.in_process.direct_node import GENERATION, DirectNode
+from tests.harness.in_process.direct_node import DirectNode
 
 
 async def running(node: DirectNode, *ids: str, **more: Any) -> list[str]:
@@ -31,20 +29,3 @@ async def test_a_wait_ends_with_the_job_even_if_the_notice_is_lost(direct_node: 
         waiting.wake_all()
     assert (await asyncio.wait_for(found, 5))["result"] == 7
     assert direct_node.scripts.calls.count("queue.find") == 2
-
-
-async def test_what_earlier_scripts_would_misread_is_refused(direct_node: DirectNode) -> None:
-    earlier = {name: script for name, script in shipped().scripts.items() if name != "queue.cancel"}
-    direct_node.scripts.activate(
-        replace(shipped(), version="earlier", scripts=earlier), GENERATION, b"%d.set" % GENERATION
-    )
-    requests: dict[str, dict[str, Any]] = {
-        "publish": {"data": 1, "keep_finished_ms": 1},
-        "settings": {"keep_finished_ms": 1},
-        "purge": {"state": "finished"},
-        "peek": {"state": "finished"},
-        "find": {"id": "j", "wait_ms": 1},
-    }
-    for route, fields in requests.items():
-        assert (await direct_node.refusal(f"/queue/{route}", topic="t", **fields)).code == "script_absent"
-    assert not direct_node.scripts.calls

@@ -247,7 +247,6 @@ def test_minus_before_a_negative_constant_does_not_begin_a_comment(root: Path) -
         ('{ LOCK_HELD, "x" }', "{ LOCK_HELD }", "replies LOCK_HELD with 0 values, declared is 'mode owners[]'"),
         ("lib.more", "lib.none", "requires lib.none, but lib/none.lua is not a file in a folder lib"),
         ("lib.more", "noun.act", "requires noun.act, but noun/act.lua is not a file in a folder lib"),
-        ('local More = require("lib.more")', "--- @use lib/more", 'Write local More = require("lib.more")'),
         ("local More =", "local Less =", 'write local More = require("lib.more")'),
         ('local More = require("lib.more")', "", "uses More, but does not require it"),
         ("More.exists", 'require("lib.more").exists', "require needs a line"),

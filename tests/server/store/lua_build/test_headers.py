@@ -19,6 +19,8 @@ from tools.generate.error_entries import read
 SCRIPTS = bundle.shipped().scripts
 OF_THE_LEADER = {name for name in SCRIPTS if name.startswith("fence.")}
 """Called from simpul_server/decisions only, by the leader's own version of them and not by the active script set's."""
+ONLY_FOR_EVALSHA = {"cache.rate_limits"}
+"""Public, because it has an operation's name. Nodes call cache.rate_limits_with_time."""
 OF_THE_CACHE = {
     "cache.begin_tag_removal",
     "cache.get_or_lease",
@@ -124,7 +126,7 @@ def code_of(script: LuaScript) -> str:
 
 def test_every_script_is_called() -> None:
     sources = "".join(path.read_text() for path in (ROOT / "service").rglob("*.py"))
-    assert set(re.findall(r'Script\("([\w.]+)"', sources)) == set(SCRIPTS) - OF_THE_LEADER, (
+    assert set(re.findall(r'Script\("([\w.]+)"', sources)) == set(SCRIPTS) - OF_THE_LEADER - ONLY_FOR_EVALSHA, (
         'Declare each script as Script("group.name") in the module that calls it'
     )
 

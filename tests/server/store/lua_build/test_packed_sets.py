@@ -30,7 +30,7 @@ def test_prebuilt_set_is_neither_packed_nor_unpacked_again(monkeypatch: pytest.M
     assert unpack(pack(small_set(2))).version == small_set(2).version
 
 
-def test_shipped_set_is_small_enough_for_nodes_of_0_7_0() -> None:
+def test_shipped_set_is_small_enough_for_nodes_of_the_previous_release() -> None:
     """They stage it during an upgrade, so their limits count, whatever ours become."""
     packed = pack(shipped())
     rest_of_the_decision_bytes = 1024
@@ -42,11 +42,6 @@ def test_shipped_set_is_small_enough_for_nodes_of_0_7_0() -> None:
 def test_set_is_packed_with_shared_lines_whatever_its_size(script_set: bundle.ScriptSet) -> None:
     _layout, _reads, whole_scripts, *_ = msgspec.msgpack.decode(zlib.decompress(pack(script_set)))
     assert whole_scripts == []
-
-
-def test_set_with_whole_sources_of_earlier_releases_is_unpacked() -> None:
-    contents = [shipped().layout, shipped().reads, list(shipped().scripts.values())]
-    assert unpack(zlib.compress(msgspec.msgpack.encode(contents), 1)) == shipped()
 
 
 @pytest.mark.parametrize("share", [0.0, 0.01, 0.5, 0.99])

@@ -60,11 +60,10 @@ def test_each_rate_limit_needs_the_scope_of_its_key(loop_node: LoopNode, name: N
     assert combined(loop_node, [(key, 1), (key, 1)], headers).json["verdicts"] == [ALLOWED, 4, ALLOWED, 3]
 
 
-def test_combining_rate_limits_is_not_offered_with_earlier_scripts(loop_node: LoopNode, monkeypatch) -> None:
+def test_combining_rate_limits_is_not_offered_without_its_script(loop_node: LoopNode, monkeypatch) -> None:
     wait_until(lambda: is_offered(loop_node), "the offer")
     scripts = loop_node.context.scripts
-    earlier = {script: names for script, names in scripts._arguments.items() if script != "cache.rate_limit_combined"}
-    monkeypatch.setattr(scripts, "_arguments", earlier)
+    monkeypatch.setattr(scripts, "_usable_names", scripts._usable_names - {"cache.rate_limit_combined"})
     assert not is_offered(loop_node)
 
 
