@@ -128,7 +128,7 @@ class TestMoveFromSentinel:
         with sentinel.ledger("the move, with four interruptions", lease_s=LONG_LEASE_S):
             for last_call in ("scale*", "*remove*", "*sentinel.conf*", "patch*stopped-in-sync*"):
                 failure = sentinel.fail(f"{failing_program(tmp_path, 'kubectl', last_call)}\n{move}")
-                assert "repeat this command" in failure
+                assert "repeat this command" in failure, failure
             sentinel.run(move)
             wait_until_healthy(sentinel)
         assert (images_of_nodes(sentinel), appendfsync_policies(sentinel)) == ({image}, {"always"})

@@ -53,6 +53,7 @@ def test_rendered_chart_is_valid_and_restricted(values: str) -> None:
         ("redis.failover=raft", "failover"),
         ("redis.failover=sentinel", "docker/helm/stop-in-sync shop-simpul simpul:local"),
         ("redis.settings.appendonly=no", "add `crash` to nodes.settings.SIMPUL_ACCEPT_RISKS"),
+        ("redis.settings.no-appendfsync-on-rewrite=yes", "add `crash`"),
         ("small=true,redis.settings.maxmemory-policy=allkeys-lru", "add `eviction`"),
         ("nodes.extraEnv[0].name=SIMPUL_ACCEPT_RISKS", "to nodes.settings"),
         ("redis.settings.replica-announce-ip=other", "replica-announce-ip"),

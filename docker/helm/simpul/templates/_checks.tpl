@@ -12,6 +12,7 @@
 {{- define "simpul.checkRedis" -}}
 {{- if not .Values.redis.urlSecret }}
 {{- include "simpul.checkRisk" (dict "root" . "setting" "appendonly" "safe" "yes" "risk" "crash") }}
+{{- include "simpul.checkRisk" (dict "root" . "setting" "no-appendfsync-on-rewrite" "safe" "no" "risk" "crash") }}
 {{- include "simpul.checkRisk" (dict "root" . "setting" "maxmemory-policy" "safe" "noeviction" "risk" "eviction") }}
 {{- end }}
 {{- if include "simpul.isGroup" . }}
