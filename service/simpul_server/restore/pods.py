@@ -15,7 +15,7 @@ _KEPT_FIELDS = ("name", "image", "imagePullPolicy", "resources", "securityContex
 
 
 class Pods:
-    """Commands run in the pod of a server, or else in a temporary one with its volume. `close` deletes those."""
+    """Commands run in the pod of a ready server, or else in a temporary one with its volume. `close` deletes those."""
 
     folder = "/data"
     mark = "restore-unfinished"
@@ -64,10 +64,10 @@ class Pods:
         return run("kubectl", "exec", f"statefulset/{self._name}", "-c", "node", "--", "simpul", *arguments)
 
     def _pod_for(self, server: str) -> str:
-        """A running server needs no second pod, for which a quota or its machine may have no room."""
+        """A ready server needs no second pod, for which a quota or its machine may have no room."""
         if server not in self._temporary_pods:
             pod = json.loads(run("kubectl", "get", f"pod/{server}", "--ignore-not-found", "-o=json") or "{}")
-            if _is_running(pod) and not self._is_stopped:
+            if _is_ready(pod) and not self._is_stopped:
                 return f"pod/{server}"
             self._start_temporary_pod(server, pod.get("spec", {}).get("nodeName"))
         return self._temporary_pods[server]
@@ -105,7 +105,8 @@ class Pods:
         }
 
 
-def _is_running(pod: Mapping[str, Any]) -> bool:
+def _is_ready(pod: Mapping[str, Any]) -> bool:
+    """Running is not enough: a server that fails at each start also runs, for a moment."""
     statuses = pod.get("status", {}).get("containerStatuses", ())
-    is_up = any(status["name"] == _CONTAINER and "running" in status["state"] for status in statuses)
-    return is_up and "deletionTimestamp" not in pod["metadata"]
+    is_ready = any(status["name"] == _CONTAINER and status["ready"] for status in statuses)
+    return is_ready and "deletionTimestamp" not in pod["metadata"]
