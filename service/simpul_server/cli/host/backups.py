@@ -4,7 +4,6 @@ import errno
 import fcntl
 import os
 import shutil
-import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -40,7 +39,7 @@ After=simpul.service simpul-redis.service
 
 [Service]
 Type=oneshot
-ExecStart={program} host backup --keep 7
+ExecStart=/opt/simpul/bin/simpul host backup --keep 7
 Nice=10
 """
 _TIMER = """\
@@ -61,10 +60,8 @@ def schedule(machine: Machine, *, keep_disabled: bool = False) -> None:
     """Installs the timer. With `keep_disabled`, one that the operator has disabled stays so."""
     timer = _UNITS / "simpul-backup.timer"
     is_new = not os.path.lexists(timer)
-    # The path of this release, because a rollback can point /opt/simpul to one without this command.
-    program = Path(sys.prefix).resolve() / "bin/simpul"
     try:
-        (_UNITS / "simpul-backup.service").write_text(_SERVICE.format(program=program), encoding="utf-8")
+        (_UNITS / "simpul-backup.service").write_text(_SERVICE, encoding="utf-8")
         timer.write_text(_TIMER, encoding="utf-8")
         run("systemctl", "daemon-reload")
         if keep_disabled and not is_new:
