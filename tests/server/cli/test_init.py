@@ -32,7 +32,7 @@ def test_first_job_of_the_guide_takes_at_most_15_commands() -> None:
 
 def test_manual_has_the_examples_that_the_hosts_test_runs() -> None:
     """CI cannot run those tests. Their module reads its examples when it is imported."""
-    for name in ("scenarios", "upgrades"):
+    for name in ("scenarios", "upgrades", "restores"):
         import_module(f"tests.hosts.{name}")
 
 
