@@ -47,6 +47,12 @@ class ServerFacts(NamedTuple):
     """None if the server refuses SCAN."""
 
     @property
+    def connected_replicas(self) -> int:
+        """Also those that still receive their copy. A backup such as `redis-cli --rdb` has no port, and is none."""
+        without_port = sum(",port=0," in value for value in self.offers.info.values())
+        return self.offers.replicas - without_port
+
+    @property
     def priority(self) -> int:
         """Its `replica-priority`, which Redis Cluster ignores and a primary does not show. 0 is never promoted."""
         info = self.offers.info
@@ -125,7 +131,7 @@ def _of_failover(
     if expects_failover and not offers.replicas and not offers.allows("WAIT"):
         yield Hazard("failover", "it refuses WAIT", advice.ALLOW_WAIT)
     backups = sum(replica is not None and not replica.priority for replica in replicas)
-    if expects_failover or offers.replicas > backups:
+    if expects_failover or primary.connected_replicas > backups:
         yield from _of_stale_replicas(primary, replicas, config, topology)
 
 

@@ -116,10 +116,11 @@ class Survey:
         if _is_yes(appendonly):
             offers = offers.with_aof_enabled()
         replication = replication_of(info)
+        online = replication.copied if replication else ()
         is_cluster_primary = replication is not None and self._url.topology is Topology.CLUSTER
         return ServerFacts(
             offers,
-            online_replicas=tuple(replication.copied) if replication else (),
+            online_replicas=tuple(address for address in online if not address.endswith(":0")),
             cluster_replicas=_count_own_replicas(await send("CLUSTER", "NODES")) if is_cluster_primary else 0,
             min_replicas_to_write=offers.min_replicas_to_write(minimum),
             skips_fsync_in_rewrite=_is_yes(skips_fsync),

@@ -1,11 +1,13 @@
 """The check for risks never stops a running cluster. A risk that appears later is reported instead."""
 
+import socket
 from collections.abc import Iterator
 from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
 
+from tests.cluster.redis.check_command import checked
 from tests.cluster.redis.reported_status import status_text
 from tests.cluster.redis.risks.safe_redis import SAFE, STRICT, refusal_of, strict_node
 from tests.harness.nodes.raft_cluster import leader_of
@@ -74,6 +76,15 @@ def test_later_risk_stops_no_node_and_pages_until_it_is_accepted(tmp_path: Path,
         assert "warning Redis" not in status
         assert (node.get("/cluster").json["warnings"], node.log.read_text().count("allkeys-lru")) == ([], logged)
         assert_lasting_state_pages(tmp_path, node, pages=False)
+
+
+def test_backup_that_reads_the_replication_stream_is_no_replica(safe_server: RedisServer) -> None:
+    """`redis-cli --rdb` begins like this."""
+    ask(safe_server, "CONFIG", "SET", "repl-diskless-sync-delay", "0")
+    with socket.create_connection(("127.0.0.1", safe_server.port)) as backup:
+        backup.sendall(b"SYNC\r\n")
+        wait_until(lambda: "online" in str(ask(safe_server, "INFO", "replication")), "the copy")
+        assert checked(safe_server.url, "--json", **STRICT)[1]["hazards"] == []
 
 
 def test_node_checks_again_for_a_shorter_list_another_database_or_other_servers(
