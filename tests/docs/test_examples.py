@@ -14,6 +14,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from simpul_server.settings.risks import ALL_RISKS
 from simpul_server.store.lua_build import bundle
 from tests.docs.example_environment import OWN_CLUSTER_PAGE, example_environment
 from tests.docs.shell import COMMAND_S, INTERRUPT, Shell, fill, matches, run_until_interrupted
@@ -88,6 +89,7 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
             pytest.skip(f"no {program} on this machine, so no example was run")
     folder = tmp_path_factory.mktemp("docs")
     env = example_environment(folder)
+    env["SIMPUL_ACCEPT_RISKS"] = ALL_RISKS  # unlike the Redis of `simpul up`, this one has no append-only file
     with redis_server(folder / "redis") as server, cluster(folder, server.url) as nodes:
         ports = {str(8000 + number): str(node.port) for number, node in enumerate(nodes, 1)}
         ports |= {port: str(free_port()) for port in ("8004", "8005", "8006")} | {"6379": str(server.port)}

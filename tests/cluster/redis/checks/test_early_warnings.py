@@ -15,9 +15,6 @@ from tests.harness.support import (
     HttpNode,
     RedisServer,
     cluster,
-    founders,
-    redis_server,
-    running,
     wait_until,
 )
 
@@ -82,19 +79,6 @@ def test_slow_replica_and_lost_sentinels_and_replicas_are_warned_of(tmp_path: Pa
 
         redis.replicas[1].kill()
         wait_until(lambda: "no replica that can be promoted" in details(node, "no_failover"), "the last replica")
-
-
-@pytest.mark.slow
-@pytest.mark.needs_server("valkey-9")
-def test_fsync_with_everysec_on_valkey_is_warned_of_in_status_and_log(tmp_path: Path) -> None:
-    with (
-        redis_server(tmp_path / "redis", "valkey-9", "--appendonly", "yes") as valkey,
-        running(founders(tmp_path, valkey.url, 1, SIMPUL_DURABILITY="fsync")) as (node,),
-    ):
-        for text in (status_text(node), node.log.read_text()):
-            assert re.search(r"may confirm a write before it is on the disk.* Set appendfsync always", text)
-        ask(valkey, "CONFIG", "SET", "appendfsync", "always")
-        assert "may confirm" not in status_text(node)
 
 
 def test_backlog_without_worker_is_warned_of_once_it_is_old(

@@ -107,6 +107,15 @@ def test_database_with_a_foreign_key_is_refused_without_showing_its_name(tmp_pat
         assert checked(server.url, "--json", **STRICT)[1]["unaccepted_risks"] == ["flush"], "one key in 5,000"
 
 
+@pytest.mark.parametrize(("flavour", "expected"), [("valkey-9", ["crash"]), ("redis-8", [])])
+def test_durability_fsync_replaces_appendfsync_always_only_where_waitaof_is_reliable(
+    tmp_path: Path, flavour: str, expected: list[str]
+) -> None:
+    options = ("--appendonly", "yes", "--appendfsync", "everysec")
+    with replication_group(tmp_path, (flavour,) * 2, *options) as group:
+        assert checked(group.url, "--json", SIMPUL_DURABILITY="fsync", **STRICT)[1]["unaccepted_risks"] == expected
+
+
 def test_documented_user_needs_the_documented_setting_and_sees_foreign_keys(tmp_path: Path) -> None:
     (accepted,) = re.findall(r"^SIMPUL_ACCEPT_RISKS=(.+)", PAGE.section("Accept the hidden setting"), re.MULTILINE)
     with redis_server(tmp_path / "redis", DEFAULT_FLAVOUR, *SAFE) as server:
