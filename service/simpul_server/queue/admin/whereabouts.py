@@ -45,7 +45,7 @@ class Located(NamedTuple):
 
 
 class _MessageElsewhere(MessageUnknown):
-    """Has the hint in its detail too, which clients of every release show."""
+    """Has the hint in its detail too, which all clients show."""
 
     @property
     def detail(self) -> str:

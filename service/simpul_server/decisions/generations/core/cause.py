@@ -1,6 +1,6 @@
 """Why a generation begins: a text for operators, and the flags on which later decisions depend.
 
-Nodes of earlier releases parse the text instead of the flags, and so do clients that cannot use GET /cluster/emptied.
+Nodes of 0.18.0 parse the text instead of the flags, and so do clients that cannot use GET /cluster/emptied.
 `cause_flags.py` has the phrases that they search for.
 """
 
