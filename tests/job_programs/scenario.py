@@ -25,19 +25,19 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from tests.harness.nodes.releases import COMMITS
+from tests.harness.nodes.releases import LATEST
 
 Operation = dict[str, Any]
 Program = list[Operation]
 
-RELEASE = COMMITS["0.5.0"]
+RELEASE = LATEST
 """Its workers run beside new ones."""
 PYTHON_WORKERS = ("async", "threads", "processes", "async-processes")
 FEATURES = frozenset({"group", "pause_in_lock", "batch", "wait_any", "typescript", "full", "sagas"})
 _OF_RELEASE = frozenset({"group", "pause_in_lock"})
 """What the workers of 0.5.0 can run. Its TypeScript client would have to be built first."""
 _OF_MIXED = frozenset({"typescript"})
-"""What avoids the known bugs of 0.5.0, so that its workers and new ones must pass together."""
+"""What the workers of a release and new ones run together."""
 
 STEP = "/step"
 """The request with which a step has its effect. The proxy responds to it."""

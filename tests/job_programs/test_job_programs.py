@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.harness.nodes.releases import COMMITS
 from tests.harness.suite.release_tier import cases
 from tests.job_programs import model, trial
 from tests.job_programs.scenario import FAULTS, OF_SAGAS, RELEASE, STEP, Job, Scenario, Worker, generate, replay_command
@@ -16,11 +17,19 @@ SEEDS = (4, 8, 9, 11, 14, 19, 26, 28, 29, 30)
 """Seeds that together cover every worker and fault."""
 CI_SEEDS = (4, 8, 9, 11, 30)
 """The seeds that CI runs. Among them, only 30 uses SQLAlchemy's outbox and a stop timeout."""
+WITH_KNOWN_BUGS = COMMITS["0.5.0"]
+"""Its workers show that the model finds real bugs."""
 
 
 @pytest.fixture(scope="module")
 def shared(tmp_path_factory: pytest.TempPathFactory) -> Iterator[trial.Servers]:
     with trial.servers(tmp_path_factory.mktemp("servers"), RELEASE) as started:
+        yield started
+
+
+@pytest.fixture(scope="module")
+def with_known_bugs(tmp_path_factory: pytest.TempPathFactory) -> Iterator[trial.Servers]:
+    with trial.servers(tmp_path_factory.mktemp("servers"), WITH_KNOWN_BUGS) as started:
         yield started
 
 
@@ -102,12 +111,12 @@ def _flushes_in_outbox_step(scenario: Scenario) -> bool:
 )
 @pytest.mark.release
 def test_model_finds_bug_of_release(
-    is_candidate: Callable[[Scenario], bool], expected: tuple[str, ...], shared: trial.Servers, tmp_path: Path
+    is_candidate: Callable[[Scenario], bool], expected: tuple[str, ...], with_known_bugs: trial.Servers, tmp_path: Path
 ) -> None:
     scenarios = (generate(seed, on_release=True) for seed in itertools.count(1))
     for scenario in itertools.islice(filter(is_candidate, scenarios), 20):
-        violations, _ = trial.run(scenario, shared, tmp_path / str(scenario.seed))
+        violations, _ = trial.run(scenario, with_known_bugs, tmp_path / str(scenario.seed))
         if all(any(text in violation.text for violation in violations) for text in expected):
-            print(replay_command(scenario.seed, RELEASE), *violations, sep="\n")
+            print(replay_command(scenario.seed, WITH_KNOWN_BUGS), *violations, sep="\n")
             return
-    pytest.fail(f"No scenario has shown {expected} on the workers of {RELEASE}")
+    pytest.fail(f"No scenario has shown {expected} on the workers of {WITH_KNOWN_BUGS}")

@@ -298,17 +298,6 @@ test("a write, a removal or a later refresh supersedes a refresh, and a refresh 
   assert.deepEqual(await during(fill, () => refresh(() => 3)), ["own", 3]);
 });
 
-for (const code of ["field_unknown", "script_absent"]) {
-  test(`keepTtl and refresh name the release that they need after ${code}`, async (t) => {
-    // The client retries script_absent until its timeout, because another node may have the scripts.
-    const { cache } = await mocked(t, () => refusal(422, code), { timeoutMs: 5000 });
-    await Promise.all([
-      assert.rejects(cache.put("a", 1, { keepTtl: true }), /keepTtl needs release 0.14.0/),
-      assert.rejects(cache.getOrPut("a", { refresh: true }, assert.fail), /refresh needs release 0.14.0/),
-    ]);
-  });
-}
-
 for (const via of ["sockets", "node:https"]) {
   test(`the certificate authority is parsed once for all connections through ${via}`, async (t) => {
     if (via === "node:https") t.mock.method(https, "request");

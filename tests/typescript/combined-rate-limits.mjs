@@ -45,7 +45,7 @@ test("each rate limit gets its own verdict, and a skipped one is sent alone with
 const refusal = (status, code) => [status, { code, detail: code, retry: "no" }];
 const GROUP_REFUSALS = {
   "has a forbidden key": refusal(403, "scope_missing"),
-  "meets a node of an earlier release": refusal(400, "field_unknown"),
+  "has a field that the node does not know": refusal(400, "field_unknown"),
 };
 for (const [name, groupRefusal] of Object.entries(GROUP_REFUSALS)) {
   test(`each rate limit is sent alone, and gets its own error, if its group ${name}`, async (t) => {

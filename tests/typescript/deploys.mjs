@@ -101,16 +101,16 @@ test("a parent with a cleanup is postponed if it lacks the calls for its remaini
   assert.deepEqual([delay_ms, count_attempt, /2 other calls/.test(error)], [10_000, false, true]);
 });
 
-test("an unknown task with an unreadable journal is postponed unless the active scripts have no steps", async () => {
+test("an unknown task with an unreadable journal is postponed unless the refusal is final", async () => {
   const { Misfits } = internals("steps/misfits");
-  const isPostponed = async (code) => {
-    const refusal = Object.assign(new SimpulError(code, "", ""), { retry: "later" });
+  const isPostponed = async (code, retry) => {
+    const refusal = Object.assign(new SimpulError(code, "", ""), { retry });
     const run = { owner: { message: {} } };
     const journal = { load: () => Promise.reject(refusal) };
     await new Misfits(run, journal, { warnOnce() {} }).onUnknownTask(new Error("unknown task"));
     return run.misfit !== undefined;
   };
-  assert.deepEqual([await isPostponed("node_stopping"), await isPostponed("script_absent")], [true, false]);
+  assert.deepEqual([await isPostponed("script_absent", "later"), await isPostponed("not_found", "no")], [true, false]);
 });
 
 const fail = () => Promise.reject(new Reject("no"));
@@ -184,27 +184,6 @@ test("the loser of a race that got further in an earlier run is not reported", a
   assert.deepEqual(unasked(log), []);
 });
 
-test("nested steps are stored by nodes that refuse their mark", async (t) => {
-  const refusal = { code: "field_unknown", status: 400, detail: "", action: "", retry: "no", field: "nested" };
-  const { sent, requests } = await mockWorker(t, ({ step }) => step("outer", () => step("inner", () => 0)), {
-    "/queue/step": ({ nested }) => nested && [400, refusal],
-  });
-  await sent("/queue/ack");
-  const marks = requests.filter(({ path }) => path === "/queue/step").map(({ body }) => body.nested);
-  assert.deepEqual(marks, [true, undefined, undefined]);
-});
-
-test("nodes that refuse run times get steps without them, and with the mark of nested steps", async (t) => {
-  const refusal = { code: "field_unknown", status: 422, detail: "", action: "", retry: "no", field: "run_ms" };
-  const { sent, requests } = await mockWorker(t, ({ step }) => step("outer", () => step("inner", () => 0)), {
-    "/queue/step": (body) => ("run_ms" in body ? [422, refusal] : undefined),
-  });
-  await sent("/queue/ack");
-  const bodies = requests.filter(({ path }) => path === "/queue/step").map(({ body }) => body);
-  const fields = bodies.map(({ nested, run_ms }) => `${nested} ${typeof run_ms}`);
-  assert.deepEqual(fields, ["true number", "true undefined", "undefined undefined"]);
-});
-
 test("the error for a repeated wait shows how to keep the name of the signal", async (t) => {
   const { job } = await durable(t, ({ waitFor }) => {
     const wait = () => waitFor("approved", { timeoutMs: 0 });
@@ -248,7 +227,6 @@ test("a child in a saga waits for a worker that knows its task", async (t) => {
 for (const [title, in_saga, now_ms, isPostponed] of [
   ["in a saga is postponed within an hour of its enqueueing", true, 3_604_000, true],
   ["in a saga uses an attempt after that hour", true, 3_605_000, false],
-  ["in a saga uses an attempt after that hour by the worker's clock, on an old node", true, undefined, false],
   ["outside a saga uses an attempt", undefined, 5_000, false],
 ]) {
   test(`a child with an unknown task ${title}`, async (t) => {

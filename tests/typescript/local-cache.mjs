@@ -84,15 +84,6 @@ for (const [name, write] of Object.entries(WRITES)) {
   });
 }
 
-test("an older node allows no copies, and is read strongly after a write", async (t) => {
-  const unknown = { code: "field_unknown", field: "max_age_ms", retry: "no", detail: "Unknown field." };
-  const { cache, reads } = await clientOf(t, (body) => ("max_age_ms" in body ? [422, unknown] : found(0)));
-  await cache.get("a");
-  await cache.put("a", 2);
-  await cache.get("a");
-  assert.deepEqual(reads.slice(1), [{ key: "a" }, { key: "a", consistency: "strong" }]);
-});
-
 test("an invalid size is refused", () => {
   for (const localCache of [true, -1, 1.5]) assert.throws(() => new Simpul({ localCache }), /localCache/);
 });

@@ -66,18 +66,6 @@ test("with eagerTimeouts, an escalation beside a wait pages everybody", async (t
   assert.deepEqual([await job.result(), log.warnings], ["paged all", []]);
 });
 
-test("with eagerTimeouts on an older node, the worker warns and defers", async (t) => {
-  const refusal = [422, { code: "field_unknown", field: "eager_timeouts", retry: "no" }];
-  const responses = {
-    "/queue/steps": () => [200, { steps: [], signals: [], concurrent_waits: false }],
-    "/queue/suspend": (body) => (body.eager_timeouts ? refusal : undefined),
-  };
-  const handle = ({ waitFor }) => Promise.race([waitFor("resolved"), waitFor("seen", { timeoutMs: 1 })]);
-  const { log } = await mockWorker(t, handle, responses, { eagerTimeouts: true });
-  await until(() => log.warnings.length > 0);
-  assert.match(log.warnings[0], /eagerTimeouts needs release 0\.10\.0/);
-});
-
 test("a job that abandons a step and has no timer says that only a signal wakes it", async (t) => {
   shorten(t, "steps/run", "STEP_WAIT_MS_MIN", 1);
   const handle = ({ step, waitFor }) => Promise.race([step("render", () => NEVER), waitFor("cancel")]);
@@ -229,9 +217,4 @@ test("a job that waits for one numbered signal itself gets no warning of unread 
   for (const name of ["paid #1", "paid #2"]) await job.signal(name);
   await job.result();
   assert.doesNotMatch(log.warnings.join(), /without receiving/);
-});
-
-test("send names the release that older nodes need", async (t) => {
-  const { address } = await mockNode(t, () => [422, { code: "field_unknown", detail: "numbered", retry: "no" }]);
-  await assert.rejects(client(t, { urls: address }).sp.job("carts", "7").send("item"), /needs release 0\.11\.0/);
 });

@@ -302,12 +302,12 @@ for (const [feature, path, use] of [
   ["children", "/queue/children", (job, call) => job.child("a", call)],
   ["onFailure", "/queue/on-failure", (job, call) => job.onFailure("a", call)],
 ]) {
-  test(`${feature} on old nodes names the release that it needs, and no handler takes that for a failure`, async (t) => {
+  test(`no handler takes a refused write of ${feature} for a failure`, async (t) => {
     const handle = (job) => use(job, sp.tasks("t").call("a", [])).catch(() => job.step("refund", assert.fail));
     const { sp, sent } = await mockWorker(t, handle, {
       [path]: () => [404, { code: "not_found", detail: "No such path.", retry: "no" }],
     });
-    assert.match((await sent("/queue/nack")).body.error, new RegExp(`job.${feature}\\(\\) needs release 0.7.0`));
+    assert.match((await sent("/queue/nack")).body.error, /No such path/);
   });
 }
 

@@ -148,11 +148,6 @@ test("a race inside a step keeps its winner, although that branch takes a lock",
 for (const [title, { count, result = 1, refusal, sizes }] of Object.entries({
   "share requests": { count: 150, sizes: [101, 49] },
   "share no more than 256 KiB": { count: 3, result: "é".repeat(60_000), sizes: [2, 1] },
-  "go one by one to an old node": {
-    count: 3,
-    refusal: [422, { code: "field_unknown", field: "following", retry: "no" }],
-    sizes: [3, 1, 1, 1],
-  },
   "go one by one through a proxy that refuses their size": {
     count: 2,
     result: "x".repeat(1000),
@@ -521,13 +516,6 @@ test("waitForAny gives every run the signal that came first, and its timeout is 
   assert.deepEqual(await job.result(), { name: "approved", data: 1 });
   const run = ["signal_timeout", { name: "rejected", data: { by: "ops" } }];
   assert.deepEqual(events.slice(-4), [...run, ...run]);
-});
-
-test("waitForAny fails the attempt on an older node, and says what it needs", async (t) => {
-  const { sent } = await mockWorker(t, ({ waitForAny }) => waitForAny(["a"]), {
-    "/queue/suspend": () => [422, { code: "field_unknown", field: "signals", retry: "no" }],
-  });
-  assert.match((await sent("/queue/nack")).body.error, /waitForAny needs release 0\.6\.0/);
 });
 
 for (const [ending, end] of Object.entries({

@@ -394,7 +394,6 @@ test("a job that never emits sends nothing for a stream", async (t) => {
 
 for (const [title, response, warning, hasGap] of [
   ["is refused", refusal(403, "scope_missing"), /has a gap/, true],
-  ["meets old scripts", [200, { dropped: true, reason: "script_absent" }], /release 0\.14\.0/, true],
   ["meets a full Redis", [200, { dropped: true, reason: "memory" }], /nearly full/, undefined],
 ]) {
   test(`if a batch ${title}, the job completes with a gap and one warning`, async (t) => {

@@ -316,14 +316,12 @@ def ten_times_the_concurrent_children_cost_at_most_fifteen_times_the_bytes(stage
     assert sizes[1] <= 15 * sizes[0]
 
 
-def a_parent_of_concurrent_failed_children_can_be_redriven_on_new_and_old_nodes(stage: Stage) -> None:
+def a_parent_of_concurrent_failed_children_can_be_redriven(stage: Stage) -> None:
     worker = stage.worker()
-    for job in ("new", "old"):
-        stage.publish(job, "children", ["reject", "reject", "return"])
-        assert stage.end_of(job) == ("dead", 1)
-        stage.ways.rewrite = lambda data: data.replace(b"beside_on_demand", b"an_unknown_field")
+    stage.publish("parent", "children", ["reject", "reject", "return"])
+    assert stage.end_of("parent") == ("dead", 1)
     worker.process.kill()
-    assert stage.other.ok("/queue/redrive", topic=stage.name, ids=["new", "old"])["redriven"] == 2
+    assert stage.other.ok("/queue/redrive", topic=stage.name, ids=["parent"])["redriven"] == 1
 
 
 SCENARIOS = (
@@ -333,7 +331,7 @@ SCENARIOS = (
     a_release_with_an_unknown_outcome_is_repeated_by_the_next_call,
     computed_values_are_stored_before_the_reads_of_a_burst_have_ended,
     ten_times_the_concurrent_children_cost_at_most_fifteen_times_the_bytes,
-    a_parent_of_concurrent_failed_children_can_be_redriven_on_new_and_old_nodes,
+    a_parent_of_concurrent_failed_children_can_be_redriven,
     a_request_whose_response_is_lost_is_repeated_and_executed_once,
     another_client_enqueues_follows_and_cancels_jobs,
     concurrent_publishes_share_requests_and_keep_their_order,

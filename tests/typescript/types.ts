@@ -70,7 +70,6 @@ export async function job(sp: Simpul) {
   same<typeof untyped.name, "approved" | "rejected">(true);
   const typed = await waitForAny<{ approved: { by: string }; rejected: string }>(["approved", "rejected"]);
   const who: string = typed.name === "approved" ? typed.data.by : typed.data;
-  // These keep the signatures of release 0.5.0.
   const date: Date = await step(who, () => new Date());
   const row: Row | undefined = await sp.cache.getOrPut("row", {}, async (): Promise<Row | undefined> => undefined);
   return [date, row];
@@ -180,7 +179,7 @@ export function doubleOfAJobNeedsNoEmit(double: Omit<Message, "emit">): Message[
   return [double, stub(), injected(double)];
 }
 
-/** Nodes before 0.16.0 do not send these fields, and a program's doubles do not have them. */
+/** A program's doubles need not have these fields. */
 export function doubleOfAListedTopicNeedsNoPause(
   double: Omit<Awaited<ReturnType<Simpul["topics"]>>[number], "paused_in" | "paused_out">,
 ): ReturnType<Simpul["topics"]> {

@@ -12,7 +12,6 @@ import { text } from "node:stream/consumers";
 import { inspect, types } from "node:util";
 
 import { advanced, sleep } from "./common/clock";
-import { asSimpulError } from "./common/errors";
 import { consoleLog, Logger } from "./common/log";
 import { checkOptions } from "./common/options";
 import { testFailures, UnreportedFailures } from "./common/test-failures";
@@ -147,14 +146,9 @@ function timeControls(url: string, failures: UnreportedFailures): Pick<TestServe
   };
 }
 
-/** Whether the background work is done, which wakes parents and cancels children. Servers before 0.7.0 have none. */
+/** Whether the background work is done, which wakes parents and cancels children. */
 async function catchUp(url: string): Promise<boolean> {
-  try {
-    return (await move(url, 0, true)).is_done;
-  } catch (error) {
-    if (asSimpulError(error).code === "field_unknown") return true;
-    throw error;
-  }
+  return (await move(url, 0, true)).is_done;
 }
 
 /** It is sent once, because a repeat would move the time again. */

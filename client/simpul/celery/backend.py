@@ -21,7 +21,7 @@ from kombu.exceptions import ContentDisallowed, DecodeError, EncodeError, Operat
 from kombu.utils.encoding import bytes_to_str
 from vine import promise
 
-from simpul import SimpulError, VersionMismatch
+from simpul import SimpulError, VersionMismatch, old_pickles
 from simpul.celery.address import address_of, client_at
 from simpul.celery.chord import Chord, Part
 from simpul.celery.large_values import get_chunks, put_chunks
@@ -59,6 +59,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
 
     def __init__(self, app: Any, url: str | None = None, **options: Any) -> None:
         super().__init__(app=app, url=url or "simpul://", **options)
+        old_pickles.register_modules()
         address = address_of(self.url, tls=app.conf.get("redis_backend_use_ssl"))
         self._client, self._prefix = client_at(address), address.prefix
         self._read_ahead = ProcessLocal(ReadAhead)
@@ -129,7 +130,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         return result
 
     def _store_with_chunks(self, name: str, meta: Meta, ttl: float | None) -> None:
-        """The result itself stays in its usual place, where release 0.4.0 can read it."""
+        """The result itself stays in its usual place, and only the bookkeeping goes into chunks."""
         bookkeeping = self.encode({field: meta[field] for field in _BOOKKEEPING if field in meta})
         keys = _retry_during_outage(partial(put_chunks, self._client, self._prefix, bookkeeping, _outliving(ttl)))
         rest = {field: value for field, value in meta.items() if field not in _BOOKKEEPING}

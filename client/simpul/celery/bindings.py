@@ -21,8 +21,7 @@ class Binding(NamedTuple):
     def expiring(self, expires_s: float) -> Binding:
         """This binding of a fanout exchange, for a queue with `expires`.
 
-        The time is a comment in the pattern, because clients up to 0.9.0 accept no further field. They renew no lease
-        either, but add a binding without the comment, and that keeps the queue.
+        The time is stored as a comment in the pattern. A binding without the comment keeps the queue.
         """
         return self._replace(pattern=f"(?#expires={expires_s})")
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from kombu.transport import virtual
 
-from simpul import Simpul
+from simpul import Simpul, old_pickles
 from simpul.celery.address import Address, address_of, client_at
 from simpul.celery.bindings import Bindings
 from simpul.celery.channel import Channel, DeclaredQueue
@@ -31,6 +31,7 @@ class Transport(virtual.Transport):  # type: ignore[misc]
 
     def __init__(self, client: Any, **options: Any) -> None:
         super().__init__(client, **options)
+        old_pickles.register_modules()
         self.queues: dict[str, DeclaredQueue] = {}
         self.inboxes = ProcessLocal(Inbox)
         self.consuming_process = current_process()

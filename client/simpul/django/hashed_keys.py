@@ -1,7 +1,7 @@
 """Keys that nodes would refuse are stored under their hash, which no pattern can match.
 
 So a value that must not be lost gets a second entry, with its original key. Any pattern may remove the other values,
-as an eviction may. Programs of release 0.4.0 share the values, and never see those entries.
+as an eviction may.
 """
 
 from __future__ import annotations

@@ -16,7 +16,7 @@ from simpul import api_types
 from simpul.api_types import BODY_BYTES_MAX, PUBLISH_BATCH_MAX, OutgoingMessage, PublishedBatch, PublishRequest
 from simpul.common.payload import to_json
 from simpul.error import SimpulError
-from simpul.errors import BatchTooLarge, BodyTooLarge, FieldUnknown, ScopeMissing, TopicFull
+from simpul.errors import BatchTooLarge, BodyTooLarge, ScopeMissing, TopicFull
 from simpul.queue.hints import log_publish_warning
 from simpul.transport.call import Call, Flow, Reply, call
 from simpul.transport.earlier_attempts import allow_for_published_part
@@ -57,9 +57,6 @@ class FinishedDuplicate(Published):
 
     def __repr__(self) -> str:
         return repr(Published(*self))
-
-    def __reduce__(self) -> tuple[type[Published], tuple[object, ...]]:
-        return Published, tuple(self)  # pickled as the base class, because older clients lack this one
 
 
 class Publishing(Protocol):
@@ -270,7 +267,7 @@ def _send(batcher: Batcher[_Collected], batch: list[_Collected], job: FamilyJob 
     except TopicFull as error:
         if job is None or error.is_repeat:
             raise
-        with suppress(FieldUnknown, ScopeMissing):  # an older node, or an API key without access to that job
+        with suppress(ScopeMissing):  # an API key without access to that job
             return (yield batcher.call(batch, job=job))
         raise
 

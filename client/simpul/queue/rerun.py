@@ -12,7 +12,6 @@ import msgspec
 from simpul.api_types import Rerun, RerunRequest
 from simpul.common.arguments.require_list import require_list
 from simpul.common.moment import moment
-from simpul.errors import NotFound
 from simpul.queue.hints import Hints
 from simpul.queue.message import Source
 from simpul.transport.call import Flow, call
@@ -106,9 +105,5 @@ def needing_attention(jobs: list[RerunJob]) -> list[RerunJob]:
 
 
 def _send(request: RerunRequest) -> Flow[Rerun]:
-    try:
-        reply = yield call(request)
-    except NotFound as error:
-        error._reword("A rerun needs release 0.12.0 on all nodes.", "Upgrade them.")
-        raise
+    reply = yield call(request)
     return msgspec.json.decode(reply.body, type=Rerun)

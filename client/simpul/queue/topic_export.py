@@ -8,23 +8,17 @@ from typing import IO, Any
 
 import msgspec
 
-from simpul.api_types import ExportedPage, ExportRequest
+from simpul.api_types import ExportedMessage, ExportedPage, ExportRequest
 from simpul.errors import TopicUnknown
 from simpul.queue import schedules
-from simpul.queue.export_file import (
-    FORMAT_WITH_CLEANUPS,
-    FORMAT_WITH_JOURNALS,
-    QueueLine,
-    encode_line,
-    format_of,
-    without_none,
-)
+from simpul.queue.export_file import QueueLine, encode_line, without_none
 from simpul.queue.message import Source
 from simpul.queue.transfer import Exported, Progress, QueueName, require_whole, state_of
 from simpul.transport.call import Flow, call
 
 _log = logging.getLogger("simpul")
 _SPOOLED_BYTES = 1 << 20
+_JOURNAL_HEADER = "simpul-journal"
 
 
 def exporting(topic: Source, file: IO[bytes], progress: Progress | None) -> Flow[Exported]:
@@ -36,8 +30,6 @@ def exporting(topic: Source, file: IO[bytes], progress: Progress | None) -> Flow
         raise TopicUnknown(detail, "Check its name.", {"topic": topic.name})
     summary = Exported(subscriptions=len(topic_state["subscriptions"]), schedules=len(planned))
     summary.was_paused = topic_state["settings"]["paused_in"]
-    if any(schedule.coalesce for schedule in planned):
-        summary.format = FORMAT_WITH_JOURNALS
     file.write(encode_line(simpul_export=summary.format, topic=topic.name))
     for subscription in (None, *topic_state["subscriptions"]):
         place = QueueName(topic.name, subscription)
@@ -66,11 +58,7 @@ def _export_queue(
             if not cursor:
                 file.write(encode_line(queue=QueueLine(place.subscription, settings, page.idle_ms)))
             for message in page.messages:
-                if summary.format < (needed := format_of(message)):
-                    summary.format = needed
-                    file.write(encode_line(simpul_export=summary.format))
-                if needed >= FORMAT_WITH_CLEANUPS and message.headers and message.headers.pop("simpul-journal", None):
-                    message.headers = message.headers or None  # that header repeats the journal for older clients
+                _drop_journal_header(message)
                 is_new = message.state == "delayed" and message.delivered_ms is None
                 destination = waiting if message.state == "waiting" else delayed if is_new else file
                 destination.write(encode_line(message=message))
@@ -87,3 +75,11 @@ def _export_queue(
         for later in (waiting, delayed):
             later.seek(0)
             file.writelines(later)
+
+
+def _drop_journal_header(message: ExportedMessage) -> None:
+    """Removes the header in which a node repeats parts of the journal. A publisher's header of that name stays."""
+    headers = message.headers or {}
+    if message.journal and headers.get(_JOURNAL_HEADER, "").startswith('{"steps":['):
+        del headers[_JOURNAL_HEADER]
+        message.headers = headers or None

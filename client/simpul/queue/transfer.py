@@ -4,23 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from importlib import import_module
 from typing import Any
 
 import msgspec
 
 from simpul.queue import topic_settings
-from simpul.queue.export_file import FORMAT
+from simpul.queue.export_file import LATEST_FORMAT
 from simpul.queue.message import Source
 from simpul.transport.call import Flow
-
-_MOVED_TO = {
-    "LATEST_FORMAT": "export_file",
-    "require_export": "export_file",
-    "exporting": "topic_export",
-    "importing": "topic_import",
-    "is_file_error": "topic_import",
-}
 
 Progress = Callable[[int], object]
 
@@ -50,8 +41,8 @@ class Exported:
     """Messages that waited for a batch to end. They are imported as dead letters."""
     was_paused: bool = True
     """Whether publishing and all deliveries were paused. If not, messages that moved meanwhile may be missing."""
-    format: int = FORMAT
-    """The version of the export format, which depends on the features that the topic uses."""
+    format: int = LATEST_FORMAT
+    """The version of the export format."""
     streams = 0  # no field, because programs may unpack or compare all fields
     """Jobs whose streams are left out."""
 
@@ -88,10 +79,3 @@ def state_of(place: QueueName) -> Flow[dict[str, Any]]:
 def require_whole(topic: Source) -> None:
     if topic.subscription is not None:
         raise ValueError(f"A topic is moved with all its subscriptions: name {topic.name} without {topic.subscription}")
-
-
-def __getattr__(name: str) -> Any:
-    """Keeps the names of 0.14.0 importable from here. They are loaded on demand, which avoids an import cycle."""
-    if name not in _MOVED_TO:
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(import_module(f"simpul.queue.{_MOVED_TO[name]}"), name)

@@ -22,7 +22,7 @@ def stored_form(result: Any, kind: Any) -> Any:
         copy = decode(raw, kind)
     except ValueError:
         if _is_valid(encode_all_fields(result), kind):
-            return result  # workers before 0.14.0 can read only that form
+            return result  # that form passes validation, so a replay need not construct it
         copy = decode_or_construct(raw, kind)
     return result if any(differences(result, copy, "")) else msgspec.Raw(raw)
 

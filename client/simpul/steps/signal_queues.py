@@ -33,7 +33,7 @@ class SignalQueues:
         self._taken: dict[str, object] = {}
         self._awaited_directly: set[str] = set()
         self._former_names: dict[str, str] = {}
-        """0.11.0 named the steps for a member of a `(str, Enum)` after the member, instead of its value."""
+        """In journals of 0.11.0, a step for a member of a `(str, Enum)` is named after the member, not its value."""
 
     @property
     def is_used(self) -> bool:

@@ -6,15 +6,12 @@ with its id. Under another id, a put could overwrite a newer value, and a rate l
 
 from __future__ import annotations
 
-from simpul.error import NoAnswer
 from simpul.transport.call import Reply
 from simpul.transport.retry_policy import Exchange
 from simpul.transport.verdict import is_denial, refusal_of
 
 _CONTENT_ERRORS = frozenset({"body_not_json", "body_too_large", "field_invalid", "scope_missing"})
 """Errors about the request's content. Every attempt gets them, so no earlier attempt can have stored the calls."""
-_EARLIER_RELEASE_ERRORS = frozenset({"field_missing", "field_unknown"})
-"""The errors with which a node of a release without this combined form refuses it."""
 
 
 class NothingStored(Exception):
@@ -40,10 +37,6 @@ class CombinedExchange(Exchange):
         code = _code_if_refused(status, body)
         if code is not None and (not self._may_have_executed or code in _CONTENT_ERRORS):
             raise self.nothing_stored()
-        if code in _EARLIER_RELEASE_ERRORS:
-            detail = f"No node confirmed POST {self.call.path}, and {self._node} has an earlier release."
-            self._try_another_node(NoAnswer(detail, "It may have been executed."))
-            return None
         return super().on_response(status, retry_after, body)
 
     def nothing_stored(self) -> NothingStored:

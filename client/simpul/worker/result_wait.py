@@ -88,6 +88,6 @@ def _report_waiter(source: Source, job_id: str) -> Flow[None]:
     request = FindRequest(
         id=job_id, topic=source.name, subscription=source.subscription, waiter_topic=waiter.topic, waiter_id=waiter.id
     )
-    # An older node or another API key may refuse these fields. The poll that follows raises any other lasting error.
+    # The API key may lack access to the waiter. The poll that follows raises any other lasting error.
     with suppress(SimpulError):
         yield call(request)

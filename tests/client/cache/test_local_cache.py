@@ -15,7 +15,6 @@ from simpul import AsyncSimpul, NoAnswer, Simpul
 from simpul.cache import local_cache, reader
 from simpul.common import clock
 from simpul.django.cache import SimpulCache
-from simpul.errors import FieldUnknown
 from simpul.testing.namespace import redirected
 from simpul.transport.call import Call, Reply
 
@@ -183,18 +182,6 @@ async def test_async_cached_function_is_served_from_a_copy_until_it_is_invalidat
         assert await price("pen") == 0
         await price.invalidate("pen")
         assert await price("pen") == 1
-
-
-def test_older_node_allows_no_copies_and_is_read_strongly_after_a_write(urls, key):
-    class ClientOfOlderNode(RecordingClient):
-        def _send(self, call: Call, *args: Any) -> Reply:
-            if b"max_age_ms" in call.body:
-                raise FieldUnknown("Unknown field.", "", {"field": "max_age_ms"})
-            return super()._send(call, *args)
-
-    with ClientOfOlderNode(urls) as client:
-        assert (client.get(key), client.get(key), client.increment(key), client.get(key)) == (1, 1, 2, 2)
-        assert client.reads == [{"key": key}, {"key": key}, {"key": key, "consistency": "strong"}]
 
 
 def test_copies_do_not_pass_from_one_test_namespace_to_the_next(local, key):

@@ -9,7 +9,7 @@ import pytest
 from celery import chord, group
 
 from tests.celery.workers import EXTENDS_EARLY, LONG_VISIBILITY, Project, url_of, wait_for_extensions
-from tests.harness.nodes.releases import COMMITS, Release
+from tests.harness.nodes.releases import LATEST, Release
 from tests.harness.support import ROOT, wait_until
 
 WITHIN_S = 60
@@ -59,14 +59,14 @@ def test_commands_and_settings_work_without_importing_simpul(nodes, tmp_path):
 
 
 @pytest.mark.release
-def test_workers_and_senders_of_this_release_and_of_0_4_0_finish_each_others_work(nodes, tmp_path, sp):
+def test_workers_and_senders_of_this_release_and_of_the_last_finish_each_others_work(nodes, tmp_path, sp):
     url, gate = url_of(nodes), tmp_path / "gate"
-    project, old = Project(tmp_path, url), {"PYTHONPATH": Release(COMMITS["0.4.0"], tmp_path).python_path}
+    project, old = Project(tmp_path, url), {"PYTHONPATH": Release(LATEST, tmp_path).python_path}
     task, app = project.task, project.app
 
     def old_program(code):
         settings = json.dumps({"broker_url": url, "result_backend": url})
-        check = f"import simpul; assert {COMMITS['0.4.0']!r} in simpul.__file__"
+        check = f"import simpul; assert {LATEST!r} in simpul.__file__"
         start = f"{check}\nfrom tests.celery.tasks import app\n{code}"
         return python("-c", start, CELERY_SETTINGS=settings, **old)
 
@@ -93,4 +93,4 @@ def test_workers_and_senders_of_this_release_and_of_0_4_0_finish_each_others_wor
             "app.control.revoke('unwanted')"
         )
         assert printed.split() == ["sent", "4"]
-        wait_until(lambda: sp.get(project.prefix + "revoked:task:unwanted"), "the new worker to store the revocation")
+        wait_until(lambda: sp.get(project.prefix + "revoked:task:unwanted"), "the stored revocation")

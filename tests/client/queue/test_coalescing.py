@@ -49,10 +49,10 @@ def test_schedule_coalesces_its_messages(sp: Simpul, name: Name) -> None:
     topic.unschedule("sync")
 
 
-def test_export_with_a_coalescing_schedule_has_a_format_that_older_clients_refuse(sp: Simpul, name: Name) -> None:
+def test_imported_schedule_still_coalesces(sp: Simpul, name: Name) -> None:
     source, copy, file = sp.topic(name()), sp.topic(name()), io.BytesIO()
     source.schedule("sync", 1, every=3600, paused=True, coalesce=True)
-    assert source.export_to(file).format == 2
+    source.export_to(file)
     file.seek(0)
     copy.import_from(file)
     assert copy.run_schedule("sync") == copy.run_schedule("sync")

@@ -68,12 +68,8 @@ def shown(operator: Simpul, topic: str) -> tuple:
 
 
 @pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
-@pytest.mark.parametrize("path", ["/cluster/emptied", "/unknown-to-release-0.1.0"])
-async def test_missing_declarations_are_restored_only_after_redis_was_emptied(
-    own, checks, monkeypatch, kind, path
-) -> None:
-    monkeypatch.setattr(declarations, "_LAST_EMPTYING", replace(declarations._LAST_EMPTYING, path=path))
-    (redis, node), sp, topic = own, kind(own[1].url), f"orders-{kind.__name__}-{len(path)}"
+async def test_missing_declarations_are_restored_only_after_redis_was_emptied(own, checks, kind) -> None:
+    (redis, node), sp, topic = own, kind(own[1].url), f"orders-{kind.__name__}"
 
     async def do(result):
         return await result if kind is AsyncSimpul else result
@@ -105,6 +101,14 @@ async def test_missing_declarations_are_restored_only_after_redis_was_emptied(
         node.ok("/queue/unsubscribe", topic=topic, subscription="audit")
         assert await after_a_check() == (["mail"], *whole[1:])
     await do(sp.close())
+
+
+def test_client_warns_if_it_cannot_ask_whether_redis_was_emptied(own, monkeypatch, caplog, name) -> None:
+    monkeypatch.setattr(declarations, "_LAST_EMPTYING", replace(declarations._LAST_EMPTYING, path="/closed"))
+    monkeypatch.setattr("simpul.common.warn_once._subjects", {})
+    with Simpul(own[1].url) as sp:
+        sp.topic(name()).configure(visibility=20)
+    assert caplog.text.count("cannot be restored if Redis is emptied") == 1
 
 
 def test_nothing_is_redeclared_after_redis_rolled_back_to_older_data(own, checks, name) -> None:

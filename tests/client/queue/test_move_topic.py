@@ -8,7 +8,6 @@ from pathlib import Path
 
 import pytest
 from simpul import Simpul, TaskCall
-from simpul.errors import FieldUnknown
 from simpul.queue import schedules
 from simpul.sqlalchemy import Outbox
 from sqlalchemy import MetaData, create_engine
@@ -53,19 +52,6 @@ def test_copy_of_a_running_topic_repeats_no_tick(sp: Simpul, name: Name) -> None
     old, new = sp.topic(name()), sp.topic(name())
     new.import_from(export_of_three_days_ago(old, is_paused=False)[0])
     assert (new.schedules(), drained(new)) == (old.schedules(), [])
-
-
-def test_import_warns_if_older_nodes_skip_ticks(sp: Simpul, name: Name, monkeypatch, caplog) -> None:
-    declare = schedules.declare
-
-    def as_older_node(topic, request):
-        if request.catch_up_from_ms:
-            raise FieldUnknown("Unknown field.", "", {"field": "catch_up_from_ms"})
-        return declare(topic, request)
-
-    monkeypatch.setattr(schedules, "declare", as_older_node)
-    assert sp.topic(name()).import_from(export_of_three_days_ago(sp.topic(name()))[0]).schedules == 1
-    assert "daily skips the ticks" in caplog.text
 
 
 def test_second_import_delivers_a_late_signal_and_wakes_its_job(

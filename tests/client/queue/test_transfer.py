@@ -144,14 +144,12 @@ def test_file_saved_on_windows_is_imported_and_skipped_messages_are_reported(
     assert [one.data for one in topic.peek()] == ["mine", "Köln"]
 
 
-def test_wait_for_several_signals_raises_the_format_and_arrives(
-    sp: Simpul, name: Name, nodes: list[NodeProcess]
-) -> None:
+def test_wait_for_several_signals_survives_an_export(sp: Simpul, name: Name, nodes: list[NodeProcess]) -> None:
     old, new, file = sp.topic(name()), sp.topic(name()), io.BytesIO()
     old.publish(1, id="j")
     receipt = old.consume()[0].receipt
     nodes[0].ok("/queue/suspend", topic=old.name, receipt=receipt, name="any", kind="wait", signals=["a", "b"])
-    assert old.export_to(file).format == 3
+    old.export_to(file)
     new.import_from(io.BytesIO(file.getvalue()))
     nodes[0].ok("/queue/signal", topic=new.name, id="j", name="b")
     assert nodes[0].ok("/queue/find", topic=new.name, id="j")["journal"]["steps"][0]["signal"] == "b"
@@ -165,13 +163,14 @@ def test_wait_for_several_signals_raises_the_format_and_arrives(
         ("children", {"children_topic": "unused", "count": 0}),
     ],
 )
-def test_cleanups_failed_steps_and_children_need_format_4_and_arrive(
+def test_cleanups_failed_steps_and_children_survive_an_export(
     sp: Simpul, name: Name, nodes: list[NodeProcess], operation: str, fields: dict[str, object]
 ) -> None:
     old, new, file = sp.topic(name()), sp.topic(name()), io.BytesIO()
     old.publish(1, id="j")
     nodes[0].ok(f"/queue/{operation}", topic=old.name, receipt=old.consume()[0].receipt, name="a", **fields)
-    assert old.export_to(file).format == 4
+    old.export_to(file)
+    assert b"simpul-journal" not in file.getvalue()
     new.import_from(io.BytesIO(file.getvalue()))
     before, after = (nodes[0].ok("/queue/find", topic=topic.name, id="j")["journal"] for topic in (old, new))
     assert after == before

@@ -9,11 +9,11 @@ import random
 from dataclasses import dataclass, field
 from typing import Any
 
-from tests.harness.nodes.releases import COMMITS
+from tests.harness.nodes.releases import LATEST
 from tests.job_programs.scenario import OF_SAGAS, STEP, Fault, Job, Operation, Program, Scenario, Worker, walk
 
-RELEASE = COMMITS["0.7.0"]
-"""The first release with children and cleanups."""
+RELEASE = LATEST
+"""Its workers run on new nodes."""
 TTL_S = 2.0
 WORKERS = ("threads", "typescript", "async", "threads", "typescript", "processes", "async")
 CONDITIONS = ("plain", "time_limit", "max_length", "deploy", "faults", "wide", "old_workers", "move")

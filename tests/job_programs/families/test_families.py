@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.harness.nodes.releases import COMMITS
 from tests.job_programs import trial
 from tests.job_programs.families.scenario import CONDITIONS, RELEASE, DeadLetterPlan, FamilyScenario, generate
 from tests.job_programs.families.trial import FamilyTrial
@@ -51,11 +52,11 @@ def test_refund_follows_a_concurrent_step_past_the_time_limit(kind: str, shared:
 
 
 @pytest.mark.release
-def test_rules_find_that_the_release_ships_after_a_refund(tmp_path: Path) -> None:
+def test_rules_find_that_0_7_0_ships_after_a_refund(tmp_path: Path) -> None:
     child = {"name": "child", "program": [_BEGIN, _step("ship", "reject")]}
     order = _order({"op": "children", "name": "shipping", "jobs": [child]})
     plans = {"order": _PURGE, "child": DeadLetterPlan(("redrive",), is_early=False, rank=0)}
     scenario = FamilyScenario(0, [order], [Worker("async", is_old=True)], [], plans=plans)
-    with trial.servers(tmp_path, RELEASE, has_old_node=True) as servers:
+    with trial.servers(tmp_path, COMMITS["0.7.0"], has_old_node=True) as servers:
         violations, _ = trial.run(scenario, servers, tmp_path / "trial", FamilyTrial)
     assert violations == [("cleanups_have_the_last_word", "ship of child#2 began after refund of cleanup#1")]

@@ -7,8 +7,6 @@ import pytest
 from simpul import Simpul
 
 from tests.client.worker import drained
-from tests.harness.nodes.releases import COMMITS, Release
-from tests.harness.support import NodeProcess, RedisServer, running
 from tests.job_programs.races.oracle import expected_of
 from tests.job_programs.races.pitfalls import with_pitfall
 from tests.job_programs.races.program import Program, child, gather, generate, race, sleep, step, wait
@@ -18,7 +16,6 @@ from tests.typescript.package import built
 pytestmark = pytest.mark.timeout(600)
 movable_url = drained.movable_url
 
-ONE_WAIT_AT_A_TIME = COMMITS["0.8.0"]
 DECISION = race("decision", [wait("approved")], [wait("rejected")])
 SLEEPS = gather(*([sleep(str(hours), hours)] for hours in (12, 8, 4)))
 EXAMPLES = {
@@ -43,25 +40,12 @@ EXAMPLES = {
         {"quote won by 1": 1, "after cool-off": 10},
     ),
 }
-_COPY_WITH_OLD_CLIENT = """
-import io, sys, simpul
-topic, file = simpul.Simpul(sys.argv[1]).topic(sys.argv[2]), io.BytesIO()
-topic.export_to(file)
-topic.purge("delayed")
-file.seek(0)
-topic.import_from(file)
-"""
 
 
 @pytest.fixture
 def trial(movable_url: str, tmp_path: Path) -> Iterator[Trial]:
     with Simpul(movable_url) as client:
         yield Trial(client, movable_url, tmp_path)
-
-
-@pytest.fixture(scope="module")
-def release(tmp_path_factory: pytest.TempPathFactory) -> Release:
-    return Release(ONE_WAIT_AT_A_TIME, tmp_path_factory.mktemp("release"))
 
 
 @pytest.fixture(params=COMMANDS)
@@ -102,48 +86,3 @@ def test_generated_programs_run_as_in_memory_and_keep_their_winners_after_outage
             print("seed", seed)
             program = with_pitfall(generate(seed, can_cancel=kind == "python"), seed)
             trial.check(program, has_outages=seed % 4 == 0)
-
-
-@pytest.mark.release
-def test_job_passes_between_old_and_new_workers_and_through_an_old_export(
-    trial: Trial, release: Release, movable_url: str
-) -> None:
-    trial.enqueue(Program([SLEEPS, DECISION, race("offer", [wait("taken")], [sleep("expiry", 2)])], {}))
-
-    def run_at(*hours: int) -> None:
-        for hour in hours:
-            trial.advance(hour)
-            trial.settle()
-
-    with trial.worker("python", release):
-        run_at(0)
-    with trial.worker("python"):
-        run_at(12, 16, 20)
-    release.run(_COPY_WITH_OLD_CLIENT, movable_url, trial.topic)
-    trial.signal("rejected")
-    trial.signal("approved")
-    with trial.worker("python", release):
-        run_at(21)
-    with trial.worker("python"):
-        run_at(22, 24)
-    expected = {"after 12": 12, "after 4": 16, "after 8": 20, "decision won by 1": 21, "offer won by 1": 24}
-    assert trial.stored_steps().items() >= expected.items()
-    trial.check_order_of_outcomes()
-
-
-@pytest.mark.release
-def test_new_worker_on_an_old_node_waits_for_one_call_at_a_time_and_warns(
-    release: Release, server: RedisServer, tmp_path: Path, kind: str
-) -> None:
-    node = release.install(NodeProcess(tmp_path, server.url, SIMPUL_MOVABLE_TIME="1"))
-    with running([node]), Simpul(node.url) as client:
-        trial = Trial(client, node.url, tmp_path)
-        trial.enqueue(Program([gather([wait("paid")], [sleep("pause", 2)])], {}))
-        with trial.worker(kind):
-            for hour in (0, 3, 5):
-                trial.advance(hour)
-                if hour == 3:
-                    trial.signal("paid")
-                trial.settle()
-        assert trial.stored_steps() == {"paid got paid": 3, "after pause": 5}
-    assert trial.log.read_text().count("wakes only for one at a time") == 1

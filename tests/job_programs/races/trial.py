@@ -1,7 +1,6 @@
 """Runs programs one after the other, on a worker process and a node whose time can be moved."""
 
 import json
-import os
 import subprocess
 import sys
 import uuid
@@ -14,7 +13,6 @@ from typing import Any
 from simpul import Simpul
 from simpul.transport.call import Call
 
-from tests.harness.nodes.releases import Release
 from tests.harness.support import DEADLINE_S, ROOT, wait_until
 from tests.job_programs.races.oracle import Expected, expected_of
 from tests.job_programs.races.pitfalls import check_warnings
@@ -38,11 +36,10 @@ class Trial:
         self._job_id, self._hour = "", 0
 
     @contextmanager
-    def worker(self, kind: str, release: Release | None = None) -> Iterator[None]:
-        env = os.environ | ({"PYTHONPATH": release.python_path} if release else {})
-        url = self._url if release else self._url.replace("127.0.0.1", "localhost")  # a lookup needs a thread
+    def worker(self, kind: str) -> Iterator[None]:
+        url = self._url.replace("127.0.0.1", "localhost")  # a lookup needs a thread
         command = [*COMMANDS[kind], url, self.topic, str(self._trace)]
-        with self.log.open("a") as log, subprocess.Popen(command, cwd=ROOT, env=env, stderr=log) as process:
+        with self.log.open("a") as log, subprocess.Popen(command, cwd=ROOT, stderr=log) as process:
             try:
                 yield
             finally:

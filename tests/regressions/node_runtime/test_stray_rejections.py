@@ -1,13 +1,6 @@
 """TypeScript: a step that has failed does not change what Node does with the program's other rejections."""
 
-import json
 from collections.abc import Callable
-from pathlib import Path
-
-import pytest
-
-from tests.harness.nodes.releases import COMMITS, Release
-from tests.typescript.package import bundle_client
 
 PRELUDE = """
 import { setImmediate as nextIteration } from "node:timers/promises";
@@ -42,13 +35,6 @@ await nextIteration();
 process.exit();
 """
 
-REPEAT_SLEEP_IN_OLD_COPY = """
-await runJob(oldCopy, async (job) => {
-  await job.sleep("tick", 0);
-  await job.sleep("tick", 0);
-});
-"""
-
 
 def test_stray_rejections_are_raised_in_their_order(run_javascript: Callable[[str], str]) -> None:
     assert run_javascript(PRELUDE + REJECT_TWICE).split() == ["cause", "consequence"]
@@ -56,14 +42,3 @@ def test_stray_rejections_are_raised_in_their_order(run_javascript: Callable[[st
 
 def test_stray_rejection_that_is_handled_late_causes_a_warning(run_javascript: Callable[[str], str]) -> None:
     assert run_javascript(PRELUDE + HANDLE_LATE).split() == ["PromiseRejectionHandledWarning"]
-
-
-@pytest.mark.release
-def test_stray_rejections_are_raised_beside_a_copy_of_0_12(
-    run_javascript: Callable[[str], str], tmp_path: Path
-) -> None:
-    bundle = tmp_path / "old.cjs"
-    bundle_client(Release(COMMITS["0.12.0"], tmp_path).tree, bundle)
-    import_old_copy = f"import oldCopy from {json.dumps(bundle.as_uri())};"
-    printed = run_javascript(import_old_copy + PRELUDE + REPEAT_SLEEP_IN_OLD_COPY + REJECT_TWICE)
-    assert set(printed.split()) == {"cause", "consequence"}

@@ -1,12 +1,12 @@
-"""Programs that pickle, patch or import messages and topics."""
+"""Programs that pickle or patch messages and topics."""
 
 from tests.client.worker.program.shop import log_at_exit
 
 PROGRAM = """
 import pickle
 from unittest import mock
-from simpul.aio.topic import AsyncMessage, Found, Peeked, TopicStatus
-from simpul.blocking.topic import Found, Message, Peeked, TopicStatus
+from simpul.aio.topic import AsyncMessage
+from simpul.blocking.topic import Message
 
 (message,) = Simpul(timeout=60).topic(TOPIC).consume()
 with mock.patch.object(message, "is_settled", True):

@@ -1,9 +1,9 @@
-"""Objects that hold a client are pickled on one release, and used on another, as during a deploy."""
+"""Objects that hold a client are pickled by the last release, and used by this one."""
 
 import pytest
 
 from tests.client.worker.program.shop import log_at_exit
-from tests.harness.nodes.releases import COMMITS, Release
+from tests.harness.nodes.releases import LATEST, Release
 
 pytestmark = pytest.mark.slow
 
@@ -29,8 +29,9 @@ Path("objects").write_bytes(pickle.dumps(objects))
 USE = """
 import pickle
 from types import SimpleNamespace
+from simpul import old_pickles
 
-loaded = SimpleNamespace(**pickle.loads(Path("objects").read_bytes()))
+loaded = SimpleNamespace(**old_pickles.loads(Path("objects").read_bytes()))
 loaded.message.ack()
 note(loaded.message.data)
 note(loaded.job.status().state)
@@ -53,15 +54,12 @@ asyncio.run(main())
 """
 
 
-@pytest.fixture(scope="module", params=["0.12.0", "0.13.0"])
-def other_release(request, tmp_path_factory):
-    return Release(COMMITS[request.param], tmp_path_factory.mktemp("other"))
+@pytest.fixture(scope="module")
+def last_release(tmp_path_factory):
+    return Release(LATEST, tmp_path_factory.mktemp("other"))
 
 
-@pytest.mark.parametrize("writer", ["this", "other"])
-def test_pickled_objects_work_on_the_other_release(shop, other_release, writer):
-    other = {"PYTHONPATH": other_release.python_path}
-    of_writer, of_reader = ({}, other) if writer == "this" else (other, {})
-    log_at_exit(shop.python(DUMP, "shop.py", **of_writer))
-    log_at_exit(shop.python(USE, "shop.py", **of_reader))
+def test_pickled_objects_work_after_the_upgrade(shop, last_release):
+    log_at_exit(shop.python(DUMP, "shop.py", PYTHONPATH=last_release.python_path))
+    log_at_exit(shop.python(USE, "shop.py"))
     assert shop.ledger() == ["hello", "ready", "True", "[]", "locked", "ready"]

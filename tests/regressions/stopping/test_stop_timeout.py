@@ -18,7 +18,7 @@ from tests.regressions.stopping.stop_features import HAS_STOP_TIMEOUT, needs_sto
 pytestmark = pytest.mark.asyncio_internals
 
 SET_STOP_TIMES = """
-from simpul.worker import stop_timeout
+from simpul.worker.stopping import stop_timeout
 
 stop_timeout.UNWIND_S, stop_timeout.REQUEUE_S = float(os.environ["UNWIND_S"]), 600
 """

@@ -12,7 +12,7 @@ pytestmark = [pytest.mark.asyncio_internals, needs_stop_timeout]
 PROGRAM = """
 import atexit, subprocess
 from concurrent.futures import ProcessPoolExecutor
-from simpul.worker import stop_timeout
+from simpul.worker.stopping import stop_timeout
 
 stop_timeout.UNWIND_S = float(os.environ["UNWIND_S"])
 CHECKPOINT = "echo terminated >> ledger; until [ -e finish ]; do sleep 0.1; done; echo checkpoint >> ledger; exit"

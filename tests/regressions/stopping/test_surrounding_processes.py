@@ -13,7 +13,7 @@ from tests.regressions.stopping.stop_features import needs_kill, needs_stop_time
 pytestmark = [pytest.mark.asyncio_internals, needs_stop_timeout]
 
 BLOCKING_JOB = """
-from simpul.worker import stop_timeout
+from simpul.worker.stopping import stop_timeout
 
 stop_timeout.UNWIND_S, stop_timeout.REQUEUE_S = 0, 600
 sp = Simpul(timeout=60)
@@ -67,7 +67,7 @@ audit.warning("order 7 is paid")
 JOB_AFTER_POOL = """
 import atexit, multiprocessing
 from concurrent.futures import ProcessPoolExecutor
-from simpul.worker import stop_timeout
+from simpul.worker.stopping import stop_timeout
 
 stop_timeout.UNWIND_S = 600
 sp = AsyncSimpul(timeout=60)

@@ -1,4 +1,4 @@
-"""Workers of this checkout and of 0.13.0 finish each other's jobs, whose steps have returned library objects."""
+"""New workers finish the jobs that earlier releases have begun, whose steps have returned library objects."""
 
 import json
 import os
@@ -7,11 +7,10 @@ import sys
 from pathlib import Path
 
 import pytest
-from simpul import Simpul, current_job
 
 from tests.harness.network.chat_completions import ChatServer, completion
 from tests.harness.nodes.releases import COMMITS, Release
-from tests.harness.support import DEADLINE_S, PATIENT, START_MOST_S, NodeProcess, RedisServer, running
+from tests.harness.support import PATIENT, START_MOST_S, NodeProcess, RedisServer, running
 from tests.typescript.package import SOURCES, built, bundle_client, run
 
 WORKER = """
@@ -55,12 +54,12 @@ with sp.running_workers():
 
 
 @pytest.mark.release
-@pytest.mark.parametrize("first", ["0.13.0", "checkout"])
-def test_replay_by_the_other_release_gets_the_same_models(tmp_path: Path, server: RedisServer, first: str) -> None:
-    old = {"PYTHONPATH": Release(COMMITS["0.13.0"], tmp_path).python_path}
+@pytest.mark.parametrize("first", ["0.13.0", "0.18.0"])
+def test_replay_after_the_upgrade_gets_the_same_models(tmp_path: Path, server: RedisServer, first: str) -> None:
+    old = {"PYTHONPATH": Release(COMMITS[first], tmp_path).python_path}
     node, seen = NodeProcess(tmp_path, server.url, **PATIENT), []
     with running([node]), ChatServer(lambda _: completion('{"name": "Paris"}')) as provider:
-        for phase, release in zip(("begin", "finish"), (old, {}) if first == "0.13.0" else ({}, old), strict=True):
+        for phase, release in (("begin", old), ("finish", {})):
             env = os.environ | provider.environment | {"SIMPUL_URL": node.url} | release
             command = [sys.executable, "-P", "-c", WORKER, "agents", phase]
             output = subprocess.run(
@@ -105,49 +104,15 @@ async function replay(releases, value) {
 }
 
 const at = new Date(0);
-for (const [releases, value, expected] of [
-  [[old, current], [new Row({ at }), at, 1n], [{ at: at.toJSON() }, at, 1n]],
-  [[current, old], [new Row({ at }), at, 1n], [{ at: at.toJSON() }, at, 1n]],
-  [[current, old], [new Row({ at, numUpdatedRows: 1n })], [{ at, numUpdatedRows: 1n }]],
-]) {
-  assert.deepEqual(await replay(releases, value), [expected, expected]);
-}
+const expected = [{ at: at.toJSON() }, at, 1n];
+assert.deepEqual(await replay([old, current], [new Row({ at }), at, 1n]), [expected, expected]);
 """
 
 
 @pytest.mark.release
-def test_typescript_replay_by_the_other_release_gets_the_same_values(tmp_path: Path, server: RedisServer) -> None:
+def test_typescript_replay_after_the_upgrade_gets_the_same_values(tmp_path: Path, server: RedisServer) -> None:
     current, old = built(), tmp_path / "old.cjs"
     bundle_client(Release(COMMITS["0.13.0"], tmp_path).tree, old)
     with running([node := NodeProcess(tmp_path, server.url, **PATIENT)]):
         env = os.environ | {"SIMPUL_URL": node.url}
         run("node", "--input-type=module", "-e", TYPESCRIPT_WORKERS, old, current, cwd=SOURCES, env=env)
-
-
-@pytest.mark.release
-def test_child_with_its_parents_key_is_a_value_error_on_a_node_that_never_allows_it(
-    tmp_path: Path, server: RedisServer
-) -> None:
-    node = Release(COMMITS["0.13.0"], tmp_path).install(NodeProcess(tmp_path, server.url, **PATIENT))
-    with running([node]), Simpul(node.url, timeout=DEADLINE_S) as sp:
-        sp.topic("documents", key_hold="while_running")
-
-        @sp.task("documents", keep=3600)
-        def scan() -> None:
-            with pytest.raises(ValueError, match=r"since release 0\.14\.0"):
-                current_job().child("page", scan.options(key="acme").call())
-
-        job = scan.options(key="acme").enqueue()
-        with sp.running_workers():
-            job.result(DEADLINE_S)
-        assert job.status().steps == {}
-
-
-@pytest.mark.release
-def test_status_falls_back_on_a_node_that_always_sends_the_results_of_steps(
-    tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("simpul.tasks.jobs._old_nodes.until", 0.0)
-    node = Release(COMMITS["0.13.0"], tmp_path).install(NodeProcess(tmp_path, server.url, **PATIENT))
-    with running([node]), Simpul(node.url, timeout=DEADLINE_S) as sp:
-        assert sp.enqueue("reports", "report").status().state == "ready"

@@ -147,20 +147,6 @@ export function asSimpulError(error: unknown): SimpulError {
   throw error;
 }
 
-/** For `catch`: rethrows the error. If the nodes or their scripts are older than the feature, it says so. */
-export function explainOldNodes(feature: string, release = "0.6.0"): (error: unknown) => never {
-  return (error) => {
-    const { code, detail, fields } = asSimpulError(error);
-    if (!["field_unknown", "not_found", "script_absent"].includes(code)) throw error;
-    throw new SimpulError(
-      code,
-      `${feature} needs release ${release} or later. ${detail}`,
-      "Upgrade all nodes.",
-      fields,
-    );
-  };
-}
-
 export function clientClosed(waitedFor: string): SimpulError {
   const action = "Await the call before close().";
   return new SimpulError("client_closed", `The client was closed while it waited for ${waitedFor}.`, action);

@@ -3,7 +3,6 @@
 import { types } from "node:util";
 
 import type { Schemas } from "../common/api";
-import { explainOldNodes } from "../common/errors";
 import { newRequestId } from "../common/names";
 import { checkOptions, isCollection } from "../common/options";
 import type { Transport } from "../transport/transport";
@@ -52,7 +51,7 @@ export async function rerun(
   let dead = 0;
   for (let start = 0; start < distinctIds.length; start += IDS_MAX) {
     const page = { ...request, ids: distinctIds.slice(start, start + IDS_MAX), request_id: newRequestId() };
-    const response = await transport.post("/queue/rerun", page).catch(explainOldNodes("topic.rerun()", "0.12.0"));
+    const response = await transport.post("/queue/rerun", page);
     jobs.push(...response.jobs);
     dead += response.dead ?? 0;
     logHints(transport.log, "rerun", source, response);

@@ -1,7 +1,6 @@
 /** The settings of topics: changing them, and restoring them after Redis was emptied. */
 
 import type { Request, Schemas } from "../common/api";
-import { asSimpulError } from "../common/errors";
 import { newRequestId } from "../common/names";
 import type { Transport } from "../transport/transport";
 import type { Declaration, Declarations } from "./declarations";
@@ -25,12 +24,6 @@ export const DEFAULTS: Values = {
   paused_out: false,
 } satisfies Partial<Schemas["TopicSettings"]>;
 
-/** The settings that are skipped with a warning if the cluster is older than their release. */
-const ADDED_IN = new Map([
-  ["saga_wait", "0.9.0"],
-  ["key_hold", "0.12.0"],
-]);
-
 /** @internal Changes the given settings, and returns all settings. */
 export async function configure(
   transport: Transport,
@@ -44,32 +37,18 @@ export async function configure(
   const key = JSON.stringify(["settings", source.topic, source.subscription]);
   const earlier = declarations.get(key) as DeclaredSettings | undefined;
   declarations.set(key, new DeclaredSettings(transport, source, { ...earlier?.values, ...Object.fromEntries(given) }));
-  return applied ?? (await readTopic(transport, source)).settings;
+  return applied;
 }
 
-/** Returns all settings, or undefined if the node knows none of the given ones. */
+/** Returns all settings. */
 async function apply(
   transport: Transport,
   source: Source,
   settings: Settings,
   signal?: AbortSignal,
-): Promise<Schemas["TopicSettings"] | undefined> {
-  try {
-    const request = { request_id: newRequestId(), ...settings, ...source };
-    return (await transport.post("/queue/settings", request, { signal })).settings;
-  } catch (error) {
-    const { code, fields } = asSimpulError(error);
-    if (code !== "field_unknown" && code !== "script_absent") throw error;
-    const unknown = String(fields.field ?? fields.argument);
-    const release = ADDED_IN.get(unknown);
-    if (release === undefined) throw error;
-    transport.log.warn(
-      `${unknown} of ${source.topic} was not set, because it needs the nodes and scripts of release ${release} ` +
-        "or later. Set it again, or restart this program, after their upgrade.",
-    );
-    const others = givenIn(settings).filter(([name]) => name !== unknown);
-    return others.length === 0 ? undefined : await apply(transport, source, Object.fromEntries(others), signal);
-  }
+): Promise<Schemas["TopicSettings"]> {
+  const request = { request_id: newRequestId(), ...settings, ...source };
+  return (await transport.post("/queue/settings", request, { signal })).settings;
 }
 
 function givenIn(settings: Settings): [string, unknown][] {
@@ -106,6 +85,7 @@ class DeclaredSettings implements Declaration {
       );
     });
     if (absent.length === 0) return false;
-    return (await apply(transport, source, Object.fromEntries(absent), signal)) !== undefined;
+    await apply(transport, source, Object.fromEntries(absent), signal);
+    return true;
   }
 }

@@ -6,7 +6,6 @@
  */
 
 import type { Schemas } from "../common/api";
-import { asSimpulError } from "../common/errors";
 import { toJson } from "../common/json";
 import type { WorkerRequests } from "../queue/worker-requests";
 
@@ -14,7 +13,6 @@ type Progress = Schemas["ChildrenProgress"];
 
 export class FailureWriter {
   private hasStoredFailure = false;
-  private nodesAskForNames = true;
 
   constructor(private readonly requests: WorkerRequests) {}
 
@@ -28,7 +26,7 @@ export class FailureWriter {
   /** `members` are the other fields of the request, encoded. */
   async writeChildren(members: string, beside: () => string[]): Promise<Progress> {
     const names = this.hasStoredFailure ? [] : beside();
-    let progress = names.length > 0 && this.nodesAskForNames ? await this.writeWithoutNames(members) : undefined;
+    let progress = names.length > 0 ? await this.writeWithoutNames(members) : undefined;
     if (!progress) {
       const json = toJson(names.length > 0 ? beside() : [], this.requests.log, "A call of children");
       progress = await this.requests.postMembers("/queue/children", `"beside":${json},${members}`);
@@ -40,13 +38,7 @@ export class FailureWriter {
 
   /** Returns nothing if the request must be repeated with the names. */
   private async writeWithoutNames(members: string): Promise<Progress | undefined> {
-    try {
-      const progress = await this.requests.postMembers("/queue/children", `"beside_on_demand":true,${members}`);
-      return progress.needs_beside ? undefined : progress;
-    } catch (error) {
-      if (asSimpulError(error).code !== "field_unknown") throw error;
-      this.nodesAskForNames = false; // they are of 0.7.0
-      return undefined;
-    }
+    const progress = await this.requests.postMembers("/queue/children", `"beside_on_demand":true,${members}`);
+    return progress.needs_beside ? undefined : progress;
   }
 }

@@ -10,7 +10,6 @@ const TIMEOUT_ADVICE =
   "For a common deadline, use Promise.race([Promise.all(waits), job.sleep(…)]). " +
   "The loser of an earlier race may never end: write that race as one waitForAny(). " +
   "If the timeout should start late, await the earlier calls first.";
-const UPGRADE_ADVICE = "eagerTimeouts needs release 0.10.0 on all nodes. Upgrade them, and activate their scripts.";
 
 export class Suspender {
   private hasEndedCall = false;
@@ -28,9 +27,7 @@ export class Suspender {
       return undefined;
     }
     const calls = pauses.filter(isSleepOrWait);
-    const nodesSupportConcurrentWaits = this.journal.concurrentWaits !== undefined;
-    if (!nodesSupportConcurrentWaits) this.warnOfConcurrentWaits(calls);
-    else if (calls.length > 0 && pauses.length > 1) this.journal.concurrentWaits = true;
+    if (calls.length > 0 && pauses.length > 1) this.journal.concurrentWaits = true;
 
     const others = this.journal.concurrentWaits ? calls.filter((call) => call !== first) : undefined;
     const unstarted = others?.find((call) => this.hasUnstartedTimeout(call));
@@ -40,9 +37,8 @@ export class Suspender {
       this.hasEndedCall = true;
       return step;
     }
-    const hasStartedAll = isEager && !this.journal.hasDroppedOptionalFields;
-    if (unstarted && !hasStartedAll) this.warnOfDeferredTimeout(first, unstarted);
-    if (!hasStartedAll && this.awaitsOnlySignals(first, pauses)) this.warnOfAbandonedStep();
+    if (unstarted && !isEager) this.warnOfDeferredTimeout(first, unstarted);
+    if (!isEager && this.awaitsOnlySignals(first, pauses)) this.warnOfAbandonedStep();
     this.warnOfUnacquiredLock();
     this.warnOfUnstoredSend();
     this.run.suspend({});
@@ -63,16 +59,6 @@ export class Suspender {
   private awaitsOnlySignals(first: Pause, pauses: Pause[]): boolean {
     if (first.duration_ms !== undefined) return false;
     return pauses.every(({ kind, name }) => kind === "wait" && !this.journal.hasStartedTimer(name));
-  }
-
-  private warnOfConcurrentWaits(calls: OpenCall[]): void {
-    if (calls.length < 2 || !calls.some(({ kind }) => kind === "wait")) return;
-    this.warn(
-      "concurrent waits",
-      `waits for "${calls[0]!.name}" and "${calls[1]!.name}" concurrently, and wakes only for one at a time. ` +
-        "If it needs all of them, await one after the other. To continue with the first, upgrade all nodes to " +
-        "0.9.0, or use waitForAny() or timeoutMs.",
-    );
   }
 
   private warnOfUnacquiredLock(): void {
@@ -109,7 +95,7 @@ export class Suspender {
     this.warn(
       "deferred timeout",
       `starts the timeout of its wait "${deferred.name}" only when the sleeps and waits that it called before have ` +
-        `ended, such as "${first.name}". ${this.run.settings.eagerTimeouts ? UPGRADE_ADVICE : TIMEOUT_ADVICE}`,
+        `ended, such as "${first.name}". ${TIMEOUT_ADVICE}`,
     );
   }
 

@@ -3,7 +3,7 @@
 import { TextEncoder } from "node:util"; // jsdom has no such global
 
 import { errorSummary, errorTrace, fieldOf } from "../common/error-text";
-import { asSimpulError, Reject, Retry, SimpulError, storedFailureIn } from "../common/errors";
+import { Reject, Retry, SimpulError, storedFailureIn } from "../common/errors";
 import { newRequestId } from "../common/names";
 import { wholeMs } from "../common/options";
 import type { WorkerRequests } from "../queue/worker-requests";
@@ -32,22 +32,15 @@ export async function reportFailure(
   timeoutMs: number,
 ): Promise<string | undefined> {
   const reason = deadLetterReason(error, attempt);
-  const send = async (traceback?: string) => {
-    const common = { receipt, traceback, request_id: newRequestId() };
-    if (reason !== undefined) {
-      await requests.post("/queue/bury", { ...common, reason: validReason(reason) }, { timeoutMs });
-      return "dead";
-    }
-    return (await requests.post("/queue/nack", { ...common, ...retryFields(error, attempt) }, { timeoutMs })).state;
-  };
-  try {
-    const stepLine = takeFailedStepLine(error);
-    // A node would keep the end, but in JavaScript the innermost frames come first.
-    return await send(errorTrace(error).slice(0, TRACEBACK_LENGTH_MAX - stepLine.length) + stepLine);
-  } catch (refusal) {
-    if (asSimpulError(refusal).fields.field !== "traceback") throw refusal;
-    return send(); // a node of release 0.2.0
+  const stepLine = takeFailedStepLine(error);
+  // A node would keep the end, but in JavaScript the innermost frames come first.
+  const traceback = errorTrace(error).slice(0, TRACEBACK_LENGTH_MAX - stepLine.length) + stepLine;
+  const common = { receipt, traceback, request_id: newRequestId() };
+  if (reason !== undefined) {
+    await requests.post("/queue/bury", { ...common, reason: validReason(reason) }, { timeoutMs });
+    return "dead";
   }
+  return (await requests.post("/queue/nack", { ...common, ...retryFields(error, attempt) }, { timeoutMs })).state;
 }
 
 /** Undefined if another attempt may succeed. */

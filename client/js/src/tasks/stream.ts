@@ -2,7 +2,7 @@
 
 import type { Schemas } from "../common/api";
 import { now, sleep } from "../common/clock";
-import { clientClosed, explainOldNodes } from "../common/errors";
+import { clientClosed } from "../common/errors";
 import { hide } from "../common/hide";
 import type { Transport } from "../transport/transport";
 import { CHECK_EVERY_MS, ResultWait } from "./result-waits";
@@ -126,7 +126,7 @@ export class StreamReader {
       return page;
     } catch (error) {
       this.throwIfClosed();
-      return explainOldNodes("Job.stream()", "0.14.0")(error);
+      throw error;
     }
   }
 

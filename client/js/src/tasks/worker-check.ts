@@ -21,7 +21,7 @@ export class WorkerChecks {
     let requests: AbortController | undefined;
     const run = async () => {
       const { signal } = (requests ??= new AbortController());
-      // An old node or a proxy may refuse these requests. The wait itself reports an outage.
+      // A proxy may refuse these requests. The wait itself reports an outage.
       const isSettled = await this.check(topic, id, method, { signal, failFast: true }).catch(() => true);
       if (!isSettled && !signal.aborted) timer.refresh();
     };

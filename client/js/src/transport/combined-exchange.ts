@@ -8,12 +8,10 @@
 import { now } from "../common/clock";
 import type { SimpulError } from "../common/errors";
 import { isDenial } from "./refusals";
-import { noResponse, RetryPolicy } from "./retry-policy";
+import { RetryPolicy } from "./retry-policy";
 
 /** Every node refuses such a request at every attempt. */
 const CONTENT_ERRORS = new Set(["body_not_json", "body_too_large", "field_invalid", "scope_missing"]);
-/** The response of a node that does not know this combined form. */
-const EARLIER_RELEASE_ERRORS = new Set(["field_missing", "field_unknown"]);
 
 /** The request was refused, and no attempt has stored its calls. */
 export class NothingStored extends Error {
@@ -32,8 +30,6 @@ export class CombinedExchange extends RetryPolicy {
     if (isRefused && (!error.isRepeat || CONTENT_ERRORS.has(error.code))) {
       throw new NothingStored(Math.max(this.deadline - now(), 0));
     }
-    if (!EARLIER_RELEASE_ERRORS.has(error.code)) return super.afterRefusal(error, retryAfter);
-    const detail = `No node confirmed ${this.path}, and ${this.node} has an earlier release.`;
-    return this.failOver(noResponse(detail, true, ""), 0);
+    return super.afterRefusal(error, retryAfter);
   }
 }

@@ -43,7 +43,7 @@ export interface RetryLimits {
 export class RetryPolicy {
   private readonly beganAt = now();
   deadline: number;
-  protected node = "";
+  private node = "";
   /** The nodes that were tried since the last backoff, and whether one of them responded. */
   private tried: string[] = [];
   private wasRefused = false;
@@ -57,7 +57,7 @@ export class RetryPolicy {
 
   constructor(
     private readonly nodes: Nodes,
-    protected readonly path: string,
+    private readonly path: string,
     private readonly limits: RetryLimits,
     private readonly advice: string,
   ) {
@@ -115,8 +115,6 @@ export class RetryPolicy {
   }
 
   protected afterRefusal(error: SimpulError, retryAfter: string | undefined): number {
-    // No node can set it yet, and the caller continues without it.
-    if (error.code === "script_absent" && error.fields.argument === "key_hold") throw error;
     if (NODE_SPECIFIC.has(error.code) || error.retry === "same-id") return this.failOver(error, 0);
     const delayMs = Number(retryAfter ?? 0) >= 0 ? Number(retryAfter ?? 0) * 1000 : 1000; // a proxy may send a date
     if (error.status === 503 && (error.retry === "later" || this.hasUntriedNodes)) return this.failOver(error, delayMs);
@@ -171,7 +169,7 @@ export class RetryPolicy {
     return this.nodes.candidates.some((url) => url !== this.node && !this.tried.includes(url));
   }
 
-  protected failOver(error: SimpulError, minDelayMs: number): number {
+  private failOver(error: SimpulError, minDelayMs: number): number {
     if (!this.hasUntriedNodes) return this.backOff(error, minDelayMs);
     this.tried.push(this.node);
     this.nodes.failed(this.node);

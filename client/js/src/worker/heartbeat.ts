@@ -18,9 +18,9 @@ const WAIT_WHILE_REPORTING_MS = 5_000;
  */
 const SHORT_WAIT_MS = 500;
 const RETRY_DELAY_MS = 500;
-/** The delay after a permanent refusal, such as that of an older node. Extensions report cancels, too. */
+/** The delay after a permanent refusal, such as that of a proxy. Extensions report cancels, too. */
 const REFUSED_DELAY_MS = 10_000;
-/** With these statuses, an older node, a proxy or a firewall may have refused only the reports. */
+/** With these statuses, a proxy or a firewall may have refused only the reports. */
 const isContentRefused = (status: number) => status >= 400 && status < 500 && ![401, 404, 408, 429].includes(status);
 
 /** Sends heartbeats until the signal is aborted, and then removes the worker from the list. */
@@ -61,8 +61,7 @@ export async function sendHeartbeats(
       const error = asSimpulError(thrown);
       // A busy worker fetches nothing, so only its heartbeat notices a revoked key.
       if (error.status === 401) health.onError("heartbeat", error);
-      const { retry, code } = error;
-      await sleep(retry === "no" || code === "script_absent" ? REFUSED_DELAY_MS : RETRY_DELAY_MS, signal);
+      await sleep(error.retry === "no" ? REFUSED_DELAY_MS : RETRY_DELAY_MS, signal);
     }
   }
   // If this fails, the entry expires.

@@ -12,14 +12,14 @@ from click.core import ParameterSource
 
 from simpul.cli.options import json_option, url_option
 from simpul.cli.output import compact, echo, one_line
-from simpul.cli.queue_commands.queue_options import check_topic_name, counted, in_utc, subscription_option, topic_of
+from simpul.cli.queue_commands.queue_options import check_topic_name, subscription_option, topic_of
 from simpul.common.output.terminal_text import escaped
+from simpul.common.output.wording import counted, in_utc
 from simpul.error import SimpulError
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
     from simpul.cli.queue_commands.queue_hints import PrintedHints
-    from simpul.queue.purge import Purge
     from simpul.queue.redrive import Skipped
     from simpul.queue.topic_admin import RestingState
     from simpul.queue.topic_status import TopicStatus
@@ -177,10 +177,7 @@ def purge(
     if not yes:
         click.confirm(escaped(f"Remove {_describe_purge(source, state, ids, group)}?"), abort=True, err=True)
     requests = Purge(source, hints)
-    if ids and state == "dead":
-        count = _purge_dead_ids(source, requests, ids)
-    else:
-        count = source._client._run(requests.run(state, ids or None, group))
+    count = source._client._run(requests.run(state, ids or None, group, only_dead_ids=state == "dead"))
     print_count(source, count, group, hints)
     if not ids and group is None:
         _report_remaining(source)
@@ -216,34 +213,6 @@ def _describe_purge(source: Topic, state: RestingState, ids: tuple[str, ...], gr
         f"{bound}{status.ready + status.waiting} messages of {source.name}: {status.ready} ready, "
         f"and {bound}{status.waiting} waiting behind them"
     )
-
-
-def _purge_dead_ids(source: Topic, requests: Purge, ids: tuple[str, ...]) -> int:
-    """Nodes and scripts before 0.13.0 cannot narrow ids, so each message is then read just before the purge."""
-    from simpul.errors import FieldInvalid, ScopeMissing  # noqa: PLC0415
-
-    try:
-        return source._client._run(requests.run("dead", ids, None, only_dead_ids=True))
-    except FieldInvalid as error:
-        if error.field != "ids":
-            raise
-    try:
-        ids = tuple(message_id for message_id in ids if _is_dead(source, message_id))
-    except ScopeMissing:
-        echo(
-            "simpul: --state dead is ignored: it needs release 0.13.0 in the cluster, or the scope queue:read", err=True
-        )
-    return source._client._run(requests.run("dead", ids, None))
-
-
-def _is_dead(source: Topic, message_id: str) -> bool:
-    from simpul.errors import MessageUnknown  # noqa: PLC0415
-
-    try:
-        state, _, message = source.find(message_id)
-    except MessageUnknown:
-        return False
-    return state == "dead" or ("dead-reason" in message.headers and not message.ended)
 
 
 def _report_remaining(source: Topic) -> None:

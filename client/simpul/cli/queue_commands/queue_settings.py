@@ -35,8 +35,6 @@ def settings(topic: str, changes: tuple[str, ...], subscription: str | None, url
       simpul queue settings api rate=20 per=1m key_rate=2
       simpul queue settings images keep=1h max_length=
     """
-    from simpul.queue.topic_settings import ADDED_IN  # noqa: PLC0415
-
     requested = dict(map(_change, changes))
     source = topic_of(topic, subscription, url)
     if requested:
@@ -49,12 +47,6 @@ def settings(topic: str, changes: tuple[str, ...], subscription: str | None, url
             err=True,
         )
     found = source.status()
-    for name, release in ADDED_IN.items():
-        if requested.get(name) and requested[name] != found.settings.get(name):
-            raise click.ClickException(
-                f"{name} is not set: upgrade all nodes to {release} or later, activate their scripts, and repeat this "
-                "command"
-            )
     warn_if_wrong_topic(topic, found)
     if as_json:
         echo(compact(found.settings))

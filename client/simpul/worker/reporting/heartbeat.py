@@ -82,7 +82,7 @@ class Heartbeat:
     async def _call(
         self, request: Callable[..., Call], optional: dict[str, list[Any]], timeout_s: float | None = None
     ) -> Reply:
-        """Drops the `optional` fields from the last on while the request is refused. Older nodes do not know them, and
+        """Drops the `optional` fields from the last on while the request is refused. A firewall may refuse them, and
         a declared value may be invalid."""
         fields = {name: value for name, value in optional.items() if value}
         while True:
@@ -124,7 +124,7 @@ class Heartbeat:
                 # A busy worker fetches nothing, so only its heartbeat notices a revoked key.
                 if error.status == HTTPStatus.UNAUTHORIZED:
                     self._health.on_error(self, error)
-                is_persistent = error.retry == "no" or error.code == "script_absent"
+                is_persistent = error.retry == "no"
                 if is_persistent and not isinstance(error, NoAnswer) and logged_code != error.code:
                     logged_code = error.code
                     _log.info("this worker is not listed, and receives cancellations late: %s", error)

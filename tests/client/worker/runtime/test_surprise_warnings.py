@@ -2,13 +2,11 @@
 
 import asyncio
 import logging
-import pickle
 import time
 from contextlib import AsyncExitStack
 
 import pytest
 from simpul import Retry, Simpul, current_job
-from simpul.queue.publishing import FinishedDuplicate
 from simpul.worker.checks import start_checks
 from sqlalchemy import make_url
 
@@ -137,7 +135,3 @@ def test_client_that_the_program_has_dropped_causes_no_warning(name, caplog):
         client.task(topic)(function)
         start_checks.warn_of_other_clients(client._workers[0])
     assert not caplog.messages
-
-
-def test_duplicate_of_a_finished_job_is_pickled_as_published():
-    assert b"FinishedDuplicate" not in pickle.dumps(FinishedDuplicate("id", True))

@@ -83,7 +83,7 @@ def test_cancelled_saga_is_undone_in_order(sp: SimpulFixture) -> None:
     assert ledger == ["free room", "refund"]
 
 
-def test_replay_gets_its_children_after_a_rollback_of_the_nodes(
+def test_replay_gets_its_children_after_the_topic_no_longer_allows_their_key(
     sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     sp.topic("documents", key_hold="while_running")
@@ -97,7 +97,6 @@ def test_replay_gets_its_children_after_a_rollback_of_the_nodes(
 
     job = scan.options(key="acme").enqueue()
     sp.drain()
-    # Nodes of 0.13.0 never send the field.
     monkeypatch.setattr(RunJournal, "children_may_share_key", None)
     sp.advance(60)
     sp.drain()

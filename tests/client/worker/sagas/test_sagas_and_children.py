@@ -13,7 +13,7 @@ from unittest.mock import Mock
 import pytest
 from simpul import AsyncSimpul, JobFailed, Reject, Retry, RunningJob, StepFailed, TaskCall, current_job
 from simpul.api_types import ChildrenRequest
-from simpul.errors import NotFound, ScriptAbsent
+from simpul.errors import NotFound
 from simpul.queue.message import cancelled
 from simpul.sqlalchemy import Outbox
 from simpul.testing import SimpulFixture
@@ -435,7 +435,6 @@ def test_misuse_fails_the_job_with_a_clear_error(sp: SimpulFixture, body: Any, e
         job.result(0)
 
 
-@pytest.mark.parametrize("refusal", [NotFound, ScriptAbsent])
 @pytest.mark.parametrize(
     "feature",
     [
@@ -444,12 +443,12 @@ def test_misuse_fails_the_job_with_a_clear_error(sp: SimpulFixture, body: Any, e
         lambda job: job.on_failure("a", TaskCall("scan")),
     ],
 )
-def test_old_nodes_give_an_error_that_no_step_compensates(
-    sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch, feature: Any, refusal: type[Exception]
+def test_refused_write_gives_an_error_that_no_step_compensates(
+    sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch, feature: Any
 ) -> None:
-    def call_old_node(call: Call, *, timeout_s: float | None = None) -> Reply:
+    def refuse(call: Call, *, timeout_s: float | None = None) -> Reply:
         if "children" in call.path or "fail" in call.path:
-            raise refusal
+            raise NotFound
         return SimpulFixture._call(sp, call, timeout_s=timeout_s)
 
     def body(job: RunningJob) -> None:
@@ -457,9 +456,9 @@ def test_old_nodes_give_an_error_that_no_step_compensates(
             feature(job)
         job.step("refund", pytest.fail)
 
-    monkeypatch.setattr(sp, "_call", call_old_node)
+    monkeypatch.setattr(sp, "_call", refuse)
     start(sp, body)
-    with pytest.raises(refusal, match=r"needs release 0\.7\.0 on all nodes"):
+    with pytest.raises(NotFound):
         sp.drain()
 
 

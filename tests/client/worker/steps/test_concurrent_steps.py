@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, Reject, Simpul, current_job
-from simpul.errors import FieldUnknown
+from simpul.errors import BodyTooLarge
 from simpul.queue.message import Attempt
 from simpul.steps.effects import Waiters
 from simpul.transport.call import Call, Reply
@@ -47,17 +47,17 @@ def gathering(count: int) -> Any:
     return gather
 
 
-@pytest.mark.parametrize(("is_old_node", "count", "sizes"), [(False, 110, [101, 9]), (True, 3, [3, 1, 1, 1])])
+@pytest.mark.parametrize(("is_refused", "count", "sizes"), [(False, 110, [101, 9]), (True, 3, [3, 1, 1, 1])])
 async def test_ready_steps_share_a_request_and_keep_their_order(
-    *, asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch, is_old_node: bool, count: int, sizes: list[int]
+    *, asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch, is_refused: bool, count: int, sizes: list[int]
 ) -> None:
     sent, send = list[int](), asp._send
 
     async def counting(call: Call, *rest: Any) -> Reply:
         if call.path == "/queue/step":
             sent.append(1 + len(json.loads(call.body).get("following", ())))
-            if is_old_node and sent[-1] > 1:
-                raise FieldUnknown
+            if is_refused and sent[-1] > 1:
+                raise BodyTooLarge
         return await send(call, *rest)
 
     monkeypatch.setattr(asp, "_send", counting)

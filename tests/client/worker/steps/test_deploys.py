@@ -275,8 +275,8 @@ def test_misfit_lets_running_steps_finish_and_hooks_see_a_return(shop: Shop) -> 
     assert (job.status().steps["label"], effects) == ("done", ["charge", "commit"])
 
 
-@pytest.mark.parametrize(("error", "state"), [(NoAnswer, "delayed"), (NotFound, "dead"), (ScriptAbsent, "dead")])
-def test_misfit_job_with_an_unreadable_journal_is_postponed_unless_the_cluster_has_no_steps(
+@pytest.mark.parametrize(("error", "state"), [(NoAnswer, "delayed"), (NotFound, "dead"), (ScriptAbsent, "delayed")])
+def test_misfit_job_with_an_unreadable_journal_is_postponed_unless_the_refusal_is_final(
     shop: Shop, monkeypatch: pytest.MonkeyPatch, error: type[Exception], state: str
 ) -> None:
     def send(call: Call, **options: Any) -> Reply:

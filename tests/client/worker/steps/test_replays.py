@@ -9,9 +9,7 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, RunningJob, StepFailed, TaskCall
-from simpul.errors import FieldUnknown
 from simpul.testing import SimpulFixture
-from simpul.transport.call import Call, Reply
 
 from tests.client.worker import drained
 from tests.client.worker.sample_jobs import Flaky, scan, start
@@ -175,20 +173,6 @@ def test_race_loser_whose_thread_has_not_started_is_not_reported(sp: SimpulFixtu
 
         run_twice(sp, in_threads("a", "b"), in_threads("b"))
     assert not unasked(caplog)
-
-
-def test_nested_steps_are_stored_by_nodes_that_refuse_their_mark(
-    sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    def send(call: Call, **options: Any) -> Reply:
-        if b'"nested"' in call.body:
-            raise FieldUnknown(fields={"field": "nested"})
-        return SimpulFixture._call(sp, call, **options)
-
-    monkeypatch.setattr(sp, "_call", send)
-    job = start(sp, lambda job: job.step("outer", lambda: [job.sleep("nap", 0), job.step("inner", int)]))
-    sp.drain()
-    assert job.result(0) == [None, 0]
 
 
 @pytest.mark.parametrize(

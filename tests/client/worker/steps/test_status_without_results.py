@@ -3,7 +3,6 @@
 from typing import Any
 
 import pytest
-from msgspec.structs import replace
 from simpul import current_job
 from simpul.api_types import FindRequest
 from simpul.testing import SimpulFixture
@@ -24,28 +23,21 @@ def test_find_leaves_out_the_results_of_steps_only_on_request(sp: SimpulFixture,
     assert (RESULT in body, '"write"' in body, '"result":13' in body) == (step_results is not False, True, True)
 
 
-@pytest.mark.parametrize("is_node_old", [False, True])
-def test_status_downloads_no_results_and_remembers_that_a_node_is_old(
-    sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch, is_node_old: bool
-) -> None:
-    has_results: list[bool | None] = []
+def test_status_downloads_no_results(sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch) -> None:
+    has_results: list[bool] = []
 
     def send(request: Call, **options: Any) -> Reply:
-        if is_node_old:  # the node refuses a field that it does not know
-            request = replace(request, body=request.body.replace(b'"step_results"', b'"unknown"'))
-        has_results.append(None)
         reply = SimpulFixture._call(sp, request, **options)
-        has_results[-1] = RESULT.encode() in reply.body
+        has_results.append(RESULT.encode() in reply.body)
         return reply
 
     job = sp.task("reports", name="report", keep=3600)(lambda: len(current_job().step("write", str, RESULT))).enqueue()
     sp.drain()
     with monkeypatch.context() as patch:
-        patch.setattr("simpul.tasks.jobs._old_nodes.until", 0.0)
         patch.setattr(sp, "_call", send)
         statuses = [job.status(), job.status()]
     assert [(status.steps, status.result) for status in statuses] == [({"write": "done"}, len(RESULT))] * 2
-    assert has_results == ([None, True, True] if is_node_old else [False, False])
+    assert has_results == [False, False]
 
 
 def test_status_finds_a_job_in_a_subscription(sp: SimpulFixture) -> None:

@@ -56,11 +56,10 @@ def test_stored_steps_are_skipped_after_a_retry_a_wait_and_an_import(
         events.append("commit")
 
     job = sp.task(source, keep=60)(fulfil).enqueue(7)
-    plain, durable = io.BytesIO(), io.BytesIO()
-    sp.topic(source).export_to(plain)
+    durable = io.BytesIO()
     sp.drain()
     assert (job.status().steps, job.status().attempts) == ({"charge": "done", "pair": "done", "approved": "waiting"}, 1)
-    assert [sp.topic(source).export_to(durable).format, b'"simpul_export":2' in plain.getvalue()] == [2, False]
+    sp.topic(source).export_to(durable)
     durable.seek(0)
     sp.topic(target).import_from(durable)
     sp.task(target)(fulfil)

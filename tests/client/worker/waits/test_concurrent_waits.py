@@ -3,6 +3,7 @@
 import asyncio
 import gc
 import io
+import re
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -61,10 +62,12 @@ def test_race_with_a_blocking_client_survives_an_export(sp: SimpulFixture) -> No
     assert job.result(0) == "rejected"
 
 
-def test_job_with_one_wait_at_a_time_keeps_the_older_export_format(sp: SimpulFixture) -> None:
+def test_export_has_the_latest_format_from_its_first_line(sp: SimpulFixture) -> None:
     start(sp, sp, lambda: [current_job().sleep("pause", HOUR_S), current_job().wait_for("paid")])
     pass_hour(sp)
-    assert sp.topic("jobs").export_to(io.BytesIO()).format == 2
+    file = io.BytesIO()
+    sp.topic("jobs").export_to(file)
+    assert re.findall(rb'"simpul_export":(\d+)', file.getvalue()) == [b"6"]
 
 
 def test_losers_of_a_loop_of_races_do_not_count_as_steps(sp: SimpulFixture, asp: AsyncSimpul) -> None:

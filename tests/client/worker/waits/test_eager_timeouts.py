@@ -1,9 +1,7 @@
 """With `eager_timeouts`, an escalation beside the wait that ends it pages everybody."""
 
-from collections.abc import Iterator
 from contextlib import suppress
 from functools import partial
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -12,12 +10,9 @@ from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
 from tests.client.worker.waits.waiting_jobs import HOUR_S, pass_hour, race
-from tests.harness.nodes.releases import COMMITS, Release
-from tests.harness.support import NodeProcess, RedisServer, running
 
 pytestmark = pytest.mark.slow
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
-WITHOUT_EAGER_TIMEOUTS = COMMITS["0.9.0"]
 
 
 def paged_by(sp: SimpulFixture, register: Any) -> str:
@@ -68,19 +63,3 @@ def test_eager_timeouts_refuses_a_value_that_is_not_a_bool(asp: AsyncSimpul, val
     for register in (partial(asp.task, "a"), partial(asp.fallback_task, "b"), asp.topic("c").worker):
         with pytest.raises(TypeError, match=f"eager_timeouts: {value!r} is neither True nor False"):
             register(eager_timeouts=value)(incident)
-
-
-@pytest.mark.release
-class TestOlderNode:
-    @pytest.fixture
-    def movable_url(self, server: RedisServer, tmp_path: Path) -> Iterator[str]:
-        release = Release(WITHOUT_EAGER_TIMEOUTS, tmp_path)
-        node = release.install(NodeProcess(tmp_path, server.url, SIMPUL_MOVABLE_TIME="1"))
-        with running([node]):
-            yield node.url
-
-    def test_worker_warns_and_defers(
-        self, sp: SimpulFixture, asp: AsyncSimpul, caplog: pytest.LogCaptureFixture
-    ) -> None:
-        assert paged_by(sp, asp.task("incidents", eager_timeouts=True)) == "a"
-        assert "eager_timeouts needs release 0.10.0" in caplog.text

@@ -112,7 +112,7 @@ class Transactions(OutboxMixin, TransactionTestCase):
         self.assertRaises(exceptions.TaskResultDoesNotExist, result.refresh)  # its id names the old queue
 
     def test_rows_have_the_format_of_0_5_0(self):
-        """During a deploy, relays of both releases read the rows of both."""
+        """Stored rows still run, and new rows have the same fields."""
         job_id = "default." + "0" * 24
         job = (
             f'{{"id":"{job_id}","task":"probe.tasks.note","args":["é"],"kwargs":{{}},"at":1700000000.5,"priority":5,'

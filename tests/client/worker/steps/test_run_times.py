@@ -1,4 +1,4 @@
-"""A worker reports how long each step ran, and leaves that out for nodes that refuse it."""
+"""A worker reports how long each step ran."""
 
 import asyncio
 from contextlib import suppress
@@ -9,7 +9,6 @@ from simpul import AsyncSimpul, StepFailed, current_job
 from simpul.steps import activities, retrying, steps
 
 from tests.client.worker.running import workers_of
-from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, RedisServer, running
 
 
@@ -39,15 +38,12 @@ async def run_job(url: str, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.release
-@pytest.mark.parametrize(("release", "run_times"), [(None, [1000, 2000, 3000, 4000]), (COMMITS["0.11.0"], [None] * 4)])
-def test_worker_sends_run_times_to_nodes_that_accept_them(
-    tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch, release: str | None, run_times: list[object]
+def test_worker_sends_the_run_time_of_each_step(
+    tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     node = NodeProcess(tmp_path, server.url, **PATIENT)
-    if release:
-        Release(release, tmp_path).install(node)
     with running([node]):
         asyncio.run(run_job(node.url, monkeypatch))
         stored = node.ok("/queue/find", topic="t", id="j")["journal"]["steps"]
-    assert [step.get("run_ms") for step in stored] == run_times
+    assert [step.get("run_ms") for step in stored] == [1000, 2000, 3000, 4000]
     assert [step.get("nested") for step in stored] == [True, True, None, None]
