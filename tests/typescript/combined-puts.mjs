@@ -130,7 +130,7 @@ test("a put that finds an old group sends it without waiting for the event loop"
 const NOTHING_STORED = {
   "is refused": [refusal(403, "scope_missing")],
   "is denied by a proxy": [[403, "Forbidden"]],
-  "meets a node of an earlier release": [refusal(400, "field_unknown")],
+  "has a field that the node does not know": [refusal(400, "field_unknown")],
   "finds Redis unavailable": [refusal(503, "store_unavailable", "later")],
   "is invalid at its second attempt": [UNKNOWN_OUTCOME, refusal(400, "field_invalid")],
 };
@@ -162,10 +162,9 @@ test("puts are sent alone if a proxy finds their request too large, and combined
   assert.deepEqual(combined().map(keysOf), ["b,c", "h,i"]);
 });
 
-test("after an unknown outcome only the whole request is retried, also past a node of an earlier release", async (t) => {
+test("after an unknown outcome only the whole request is retried", async (t) => {
   const responses = [
     ({ socket }) => (socket.destroy(), NEVER),
-    () => refusal(400, "field_unknown"),
     () => [403, "Forbidden"],
     () => refusal(503, "store_unavailable", "later"),
   ];
@@ -174,11 +173,12 @@ test("after an unknown outcome only the whole request is retried, also past a no
     (request) => request.body.puts && responses.shift()?.(request),
   );
   assert.deepEqual(await putAll("abc"), [1, 2, 3]);
-  assert.deepEqual([requests.length, new Set(combined().map(({ body }) => JSON.stringify(body))).size], [6, 1]);
+  assert.deepEqual([requests.length, new Set(combined().map(({ body }) => JSON.stringify(body))).size], [5, 1]);
 });
 
 const FAILURES = {
-  no_answer: [UNKNOWN_OUTCOME, refusal(400, "field_missing")],
+  field_missing: [UNKNOWN_OUTCOME, refusal(422, "field_missing")],
+  field_unknown: [UNKNOWN_OUTCOME, refusal(422, "field_unknown")],
   key_expired: [UNKNOWN_OUTCOME, refusal(401, "key_expired")],
   not_a_node: [[200, { ok: true }]],
   upstream_timeout: [[504, { code: "upstream_timeout" }]], // of a gateway
@@ -196,7 +196,11 @@ for (const [code, responses] of Object.entries(FAILURES)) {
     });
     const [, first, second] = await putAll("abc");
     assert.ok(first instanceof SimpulError && first !== second);
-    assert.deepEqual([first.code, first.retry], [code, ["no_answer", "not_a_node"].includes(code) ? "same-id" : "no"]);
+    assert.deepEqual(
+      [first.code, first.retry],
+      [code, ["key_expired", "upstream_timeout"].includes(code) ? "no" : "same-id"],
+    );
+    if (responses.length > 1) assert.match(first.message, /An earlier attempt may have been executed/);
     assert.deepEqual(first, second);
     assert.equal(requests.length - combined().length, 1);
     await sp.cache.put("lone", 1);

@@ -236,6 +236,37 @@ test("a request that may have been executed is not repeated when its id may be f
   assert.equal(requests.length, 2);
 });
 
+const UNKNOWN_OUTCOME = [504, { code: "outcome_unknown", retry: "same-id" }];
+const refusalOf = (status, code) => [status, { code, detail: "Refused.", action: "Nothing was changed.", retry: "no" }];
+const increment = (sp) => sp.cache.increment("a");
+for (const [name, write, status, code, retry] of [
+  ["an increment", increment, 422, "field_unknown", "same-id"],
+  ["an increment", increment, 422, "field_missing", "same-id"],
+  ["an increment", increment, 404, "not_found", "same-id"],
+  ["an increment", increment, 422, "field_invalid", "no"],
+  ["an increment", increment, 401, "key_unknown", "no"],
+  ["an evictable put", (sp) => sp.cache.put("a", 1, { ttlMs: 1, evictable: true }), 422, "field_unknown", "same-id"],
+  ["a numbered signal", (sp) => sp.job("t", "j").send("item"), 422, "field_unknown", "same-id"],
+]) {
+  test(`${code} for the retry of ${name} leaves its outcome open`, async (t) => {
+    const { address, requests } = await mockNode(t, () =>
+      requests.length === 1 ? UNKNOWN_OUTCOME : refusalOf(status, code),
+    );
+    const { sp } = client(t, { urls: address });
+    await assert.rejects(write(sp), { code, retry, message: "Refused. An earlier attempt may have been executed." });
+    assert.equal(requests.length, 2);
+    await assert.rejects(write(sp), { code, retry: "no", message: "Refused. Nothing was changed." });
+  });
+}
+
+test("the messages of a batch are not published again after its retry was refused", async (t) => {
+  const responses = [UNKNOWN_OUTCOME, refusalOf(422, "field_unknown")];
+  const { address, requests } = await mockNode(t, () => responses.shift() ?? [200, { id: "1", duplicate: false }]);
+  const topic = client(t, { urls: address }).sp.topic("t");
+  await assert.rejects(topic.publishMany([1, 2]), { code: "field_unknown", retry: "same-id" });
+  assert.equal(requests.length, 2);
+});
+
 test("an idle connection is closed", async (t) => {
   shorten(t, "transport/pool", "IDLE_MS_MAX", 90);
   const { address, requests } = await mockNode(t, () => [200, {}]);

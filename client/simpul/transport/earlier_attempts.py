@@ -14,6 +14,10 @@ from simpul.transport.call import Call
 _READ_PATH = re.compile(r"/cache/(get|mget|wait)|/queue/(dead-groups|export|find|find-batch|left|peek|search|steps)")
 _NO_EFFECT = re.compile(r" ?(The request was not sent|Nothing was (changed|granted|published|sent))\.")
 _MAY_HAVE_RUN = "An earlier attempt may have been executed."
+_UNKNOWN_TO_NODE = frozenset({"field_missing", "field_unknown", "not_found"})
+"""The refusals of a node that does not know the request. During an upgrade, another node may have executed it."""
+_FINAL_BEFORE_SCRIPT = frozenset({"field_invalid", "host_unknown", "key_expired", "key_unknown", "scope_missing"})
+"""Refusals that a retry would get again. An earlier attempt may have met another node, or a key that was valid."""
 
 
 def without_no_effect_claim(text: str) -> str:
@@ -25,7 +29,7 @@ def allow_for_earlier_attempt(call: Call, error: SimpulError) -> None:
     is_read = not call.body or _READ_PATH.fullmatch(call.path)
     if is_read or not _leaves_outcome_open(error):
         return
-    if error.retry == "later":
+    if error.retry == "later" or error.code in _UNKNOWN_TO_NODE:
         error.retry = "same-id"
     restate_effect(error, _MAY_HAVE_RUN)
 
@@ -59,7 +63,8 @@ def _leaves_outcome_open(error: SimpulError) -> bool:
     """
     if error.retry == "later":
         return not _is_script_verdict(error)
-    return error.retry == "no" and error.status == 503
+    is_before_script = error.status == 503 or error.code in _UNKNOWN_TO_NODE | _FINAL_BEFORE_SCRIPT
+    return error.retry == "no" and is_before_script
 
 
 def _is_script_verdict(error: SimpulError) -> bool:

@@ -8,6 +8,10 @@ import { SimpulError } from "../common/errors";
 
 const READ_PATH = /^\/(cache\/(get|mget|wait)|queue\/(dead-groups|export|find|find-batch|left|peek|search|steps))$/;
 const NO_EFFECT = / ?(The request was not sent|Nothing was (changed|granted|published|sent))\./g;
+/** The refusals of a node that does not know the request. During an upgrade, another node may have executed it. */
+const UNKNOWN_TO_NODE = new Set(["field_missing", "field_unknown", "not_found"]);
+/** Refusals that a retry would get again. An earlier attempt may have met another node, or a key that was valid. */
+const FINAL_BEFORE_SCRIPT = new Set(["field_invalid", "host_unknown", "key_expired", "key_unknown", "scope_missing"]);
 
 export function withoutNoEffectClaim(text: string): string {
   return text.replace(NO_EFFECT, "").trim();
@@ -16,7 +20,7 @@ export function withoutNoEffectClaim(text: string): string {
 /** The corrected error of a POST of which an earlier attempt may have been executed. */
 export function allowForEarlierAttempt(path: string, error: SimpulError): SimpulError {
   if (READ_PATH.test(path) || !leavesOutcomeOpen(error)) return error;
-  const retry = error.retry === "later" ? "same-id" : error.retry;
+  const retry = error.retry === "later" || UNKNOWN_TO_NODE.has(error.code) ? "same-id" : error.retry;
   const detail = `${withoutNoEffectClaim(error.detail)} An earlier attempt may have been executed.`.trim();
   const action = withoutNoEffectClaim(error.action);
   const corrected = new SimpulError(error.code, detail, action, { ...error.fields, detail, action, retry });
@@ -30,5 +34,5 @@ function leavesOutcomeOpen({ retry, status, code }: SimpulError): boolean {
     const isScriptVerdict = status === 409 || code === "topic_full";
     return !isScriptVerdict;
   }
-  return retry === "no" && status === 503;
+  return retry === "no" && (status === 503 || UNKNOWN_TO_NODE.has(code) || FINAL_BEFORE_SCRIPT.has(code));
 }
