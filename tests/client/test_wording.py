@@ -174,7 +174,7 @@ def test_misnamed_argument_is_refused_with_the_right_name_in_both_clients(
 MISUSED: list[tuple[Callable[[Simpul], object], str]] = [
     (lambda _: Simpul(key="abc"), "a key begins with simpul_, and this one does not: check where"),
     (lambda _: Simpul(tls="/nowhere/ca.pem"), "tls: /nowhere/ca.pem cannot be read: No such file or directory$"),
-    (lambda _: Simpul(tls=__file__), "test_wording.py cannot be read: it holds no certificate$"),
+    (lambda _: Simpul(tls=__file__), "test_wording.py cannot be read: it holds no certificate. A PEM file must"),
     (lambda _: Simpul(tls=True), "True is neither the file of a certificate authority nor"),  # type: ignore[arg-type]
     (lambda sp: sp.lock(None), "None is not a lock name: it must be a string$"),  # type: ignore[arg-type]
     (lambda sp: sp.locked(print), r'as in locked\("report"\)$'),  # type: ignore[arg-type]

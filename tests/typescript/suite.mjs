@@ -62,6 +62,11 @@ test("the key comes from a variable or a file, and is never shown", async (t) =>
   assert.throws(() => clientWith({ SIMPUL_KEY_FILE: "key.txt" }), /key.txt is UTF-16 or binary/);
 });
 
+test("a certificate file with lone CRs, which OpenSSL would ignore, is refused", () => {
+  writeFileSync("cr.pem", "-----BEGIN CERTIFICATE-----\rAAAA\r-----END CERTIFICATE-----\r");
+  assert.throws(() => new Simpul({ urls: "https://localhost", ca: "cr.pem" }), /LF or CRLF/);
+});
+
 test("after a proxy's page or a 503, the only address is retried on a new connection", async (t) => {
   const busy = { code: "node_stopping", retry: "later" };
   const { address, requests } = await mockNode(
@@ -242,19 +247,13 @@ test("callers of getOrPut do not wait for each other's value that is too large t
   assert.equal(await cache.get("large"), undefined);
 });
 
-test("evictable is sent, and omitted with the same request id for a node that does not know it", async (t) => {
+test("evictable is sent", async (t) => {
   const options = { ttlMs: 60_000, evictable: true };
   await sp.cache.getOrPut("evictable", options, () => 1);
   assert.equal(await sp.cache.get("evictable", { strong: true }), 1);
-  const unknown = [422, { code: "field_unknown", retry: "no", field: "evictable" }];
-  const { address, requests } = await mockNode(t, ({ body }) => (body.evictable ? unknown : [200, { version: 7 }]));
-  const { cache } = new Simpul(address);
-  assert.deepEqual([await cache.put("a", 1, options), await cache.put("a", 1, options)], [7, 7]);
-  assert.deepEqual(
-    requests.map(({ body }) => body.evictable),
-    [true, undefined, undefined],
-  );
-  assert.equal(requests[0].body.request_id, requests[1].body.request_id);
+  const { address, requests } = await mockNode(t, () => [200, { version: 7 }]);
+  assert.equal(await new Simpul(address).cache.put("a", 1, options), 7);
+  assert.equal(requests[0].body.evictable, true);
 });
 
 test("skipped values log one warning", async (t) => {

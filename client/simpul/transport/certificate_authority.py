@@ -5,6 +5,8 @@ from __future__ import annotations
 import os
 import ssl
 
+from simpul.common.saved_text import PEM_RULE
+
 Authority = ssl.SSLContext | str | os.PathLike[str]
 """The path of a CA certificate file, or a configured SSL context."""
 
@@ -20,5 +22,5 @@ def context_of(tls: Authority | None) -> ssl.SSLContext | None:
     try:
         return ssl.create_default_context(cafile=tls)
     except OSError as error:
-        reason = "it holds no certificate" if isinstance(error, ssl.SSLError) else error.strerror
+        reason = f"it holds no certificate. {PEM_RULE}" if isinstance(error, ssl.SSLError) else error.strerror
         raise ValueError(f"tls: {os.fspath(tls)} cannot be read: {reason}") from None

@@ -9,6 +9,8 @@ import os
 import ssl
 from collections.abc import Callable
 
+from simpul.common.saved_text import PEM_RULE
+
 from simpul_server.runtime import background
 from simpul_server.tls import handshake_check
 from simpul_server.tls.protocol import IS_TLS_SUPPORTED
@@ -70,7 +72,8 @@ class Certificates:
             # They are tested first: a context with a certificate that does not fit its key could serve nobody.
             ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(certificate, key)
         except ssl.SSLError as error:
-            raise CertificateError(f"{certificate} and {key} are not a matching certificate and key: {error}") from None
+            problem = f"{certificate} and {key} are not a matching certificate and key: {error}"
+            raise CertificateError(f"{problem}. {PEM_RULE}") from None
         except OSError as error:
             raise CertificateError(f"this user cannot read {certificate} or {key}: {error.strerror}") from None
         self._trust_authorities()
@@ -141,4 +144,4 @@ def _trust(context: ssl.SSLContext, nodes_ca: str) -> None:
     try:
         context.load_verify_locations(nodes_ca)
     except OSError as error:
-        raise CertificateError(f"{nodes_ca} holds no CA certificate: {error}") from None
+        raise CertificateError(f"{nodes_ca} holds no CA certificate: {error}. {PEM_RULE}") from None

@@ -71,6 +71,9 @@ def test_files_that_are_no_certificate_are_named(tmp_path: Path) -> None:
     make_certificates(tmp_path, "n1", "n2")
     with pytest.raises(CertificateError, match="not a matching certificate and key"):
         Certificates(str(tmp_path / "n1.pem"), str(tmp_path / "n2-key.pem"))
+    (tmp_path / "saved.pem").write_text((tmp_path / "n1.pem").read_text(), encoding="utf-16")
+    with pytest.raises(CertificateError, match="not UTF-16"):
+        Certificates(str(tmp_path / "saved.pem"), str(tmp_path / "n1-key.pem"))
     with pytest.raises(CertificateError, match="this user cannot read"):
         Certificates(str(tmp_path / "n1.pem"), str(tmp_path))
 

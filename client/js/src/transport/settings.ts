@@ -105,7 +105,9 @@ export function findCertificateAuthority(given: string | Buffer | undefined): st
   if (!value || value.includes("-----BEGIN")) return value || undefined;
   const setting = given ? "ca" : "SSL_CERT_FILE";
   const certificates = read(value, setting);
-  if (!certificates.includes("-----BEGIN")) throw new TypeError(`${setting}: ${value} contains no certificate`);
+  if (!/-----BEGIN.*\r?\n/.test(certificates)) {
+    throw new TypeError(`${setting}: ${value} contains no certificate in PEM form, with LF or CRLF as line ends`);
+  }
   return certificates;
 }
 
