@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import math
 import os
+import sys
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -56,6 +57,24 @@ class Unreadable(click.ClickException):
 
     def show(self, file: Any = None) -> None:
         echo(f"simpul: {self.message}", err=True)
+
+
+def require_input() -> None:
+    """Raises Unreadable if the program was started without a standard input."""
+    if sys.stdin is None:
+        raise Unreadable("the standard input is closed")
+
+
+class InputFile(click.File):
+    """A file that is opened for reading bytes, or `-` for the standard input."""
+
+    def __init__(self) -> None:
+        super().__init__("rb")
+
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> Any:
+        if value == "-":
+            require_input()
+        return super().convert(value, param, ctx)
 
 
 def client(url: str | None) -> Simpul:

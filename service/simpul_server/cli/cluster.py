@@ -9,17 +9,15 @@ from typing import IO, TYPE_CHECKING, Any
 
 import click
 import msgspec
+from simpul.cli.options import InputFile
 from simpul.common.output.wording import counted
+from simpul.common.saved_text import text_of
 
 from simpul_server.cli.common import Failure, OperatorGroup, note
-from simpul_server.cli.node_requests import Node, Refusal, node_option
+from simpul_server.cli.node_requests import Node, node_option
 
 if TYPE_CHECKING:
     from simpul_server.access.export import ClusterExport
-
-
-class ExportUnsupported(Failure):
-    """The node has a release without the export."""
 
 
 @click.group(cls=OperatorGroup)
@@ -48,13 +46,8 @@ def export(file: Path, node: Node) -> None:
 
 
 def fetch_export(node: Node) -> Any:
-    """Raises ExportUnsupported or another Failure."""
-    try:
-        document = node.get("/access/export")
-    except Refusal as refusal:
-        if refusal.code != "not_found":
-            raise
-        raise ExportUnsupported(f"the node at {node.url} cannot export keys: upgrade it to 0.6.0 or later") from None
+    """Raises Failure."""
+    document = node.get("/access/export")
     if not document["cluster_id"]:
         raise Failure(f"the node at {node.url} has not joined a cluster yet: choose another one with --url")
     return document
@@ -74,7 +67,7 @@ def _replace(file: Path, text: str) -> None:
 
 
 @cluster.command("import")
-@click.argument("file", type=click.File("rb"))
+@click.argument("file", type=InputFile())
 @node_option
 def import_file(file: IO[bytes], node: Node) -> None:
     """Add the keys, tenants and cluster settings in FILE to the cluster. Programs can then use their old keys.
@@ -108,7 +101,7 @@ def _parse(file: IO[bytes]) -> "ClusterExport":
     from simpul_server.access.export import FORMAT, ClusterExport  # noqa: PLC0415
 
     try:
-        found = json.loads(file.read())  # which detects UTF-16 and a byte order mark, as PowerShell writes them
+        found = json.loads(text_of(file.read()))
         if isinstance(found, dict) and isinstance(version := found.get("format"), int) and version > FORMAT:
             raise Failure(f"the file has format {version}, and this release reads {FORMAT}: use the one that wrote it")
         return msgspec.convert(found, ClusterExport)
