@@ -19,7 +19,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from datetime import UTC, datetime
+from datetime import datetime, timezone
 from pathlib import Path
 from typing import IO, Any
 
@@ -66,7 +66,7 @@ class Restore:
 
     def __init__(self, platform: Platform) -> None:
         self._platform = platform
-        self._run = f"{datetime.now(UTC):%Y-%m-%dT%H%M%S.%fZ}"
+        self._run = f"{datetime.now(timezone.utc):%Y-%m-%dT%H%M%S.%fZ}"
 
     def from_snapshot(self, file: Path) -> None:
         keeper = self._platform.servers[0]

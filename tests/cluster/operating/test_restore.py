@@ -5,6 +5,7 @@ import itertools
 import os
 import shutil
 import subprocess
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -18,7 +19,7 @@ from tests.cluster.redis_group.status import acquire, message_ids, publish, requ
 from tests.harness.redis.local_platform import LocalPlatform
 from tests.harness.redis.replication_group import PATIENT, GroupMember, replication_group
 from tests.harness.small_disk import fill, small_disk
-from tests.harness.support import RedisServer, cluster, redis_server
+from tests.harness.support import ROOT, RedisServer, cluster, redis_server
 
 FLAVOUR = "redis-7"
 APPEND_ONLY = ("--appendonly", "yes")
@@ -231,3 +232,9 @@ def test_restore_that_another_has_overtaken_moves_no_data(server: RedisServer, t
     with pytest.raises(RestoreError, match="another restore has taken over"):
         Restore(slower).from_snapshot(snapshot)
     assert not list(server.folder.glob("before-restore-*"))
+
+
+@pytest.mark.parametrize("platform", ["compose", "helm"])
+def test_script_needs_only_its_checkout_and_the_standard_library(platform: str) -> None:
+    command = [sys.executable, "-IS", ROOT / "docker" / platform / "restore-redis", "--help"]
+    assert "--undo SERVER/FOLDER" in subprocess.check_output(command, text=True)
