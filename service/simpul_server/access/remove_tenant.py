@@ -5,13 +5,13 @@ from typing import Literal
 import msgspec
 
 from simpul_server.access.context import AccessContext
-from simpul_server.access.fields import ERRORS, KeyId
+from simpul_server.access.fields import KeyId
 from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
-from simpul_server.cluster.fields import RequestId
+from simpul_server.cluster.fields import DECISION_ERRORS, RequestId
 from simpul_server.decisions.replicated.commands import RemoveTenant
 from simpul_server.error_registry import TenantUnknown
 
@@ -38,7 +38,7 @@ class TenantRemoved(msgspec.Struct):
     name="removeTenant",
     memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
-    errors=(*ERRORS, TenantUnknown),
+    errors=(*DECISION_ERRORS, TenantUnknown),
     removal_targets=("tenant",),
     examples=(Example({"tenant": "shop"}, TenantRemoved("shop")),),
 )
