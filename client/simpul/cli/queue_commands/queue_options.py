@@ -97,11 +97,3 @@ def no_match(topic: str, text: str | None, key: str | None, state: str | None) -
     """Says that a search has found nothing."""
     conditions = (key and f"has the key {key!r}", text and f"contains {text!r}")
     return f"no {f'{state} ' if state else ''}message of {topic} {' and '.join(filter(None, conditions))}"
-
-
-def in_utc(at_s: float) -> str:
-    return f"{datetime.fromtimestamp(at_s, UTC):%Y-%m-%d %H:%M:%S} UTC"
-
-
-def counted(count: int, noun: str) -> str:
-    return f"{count} {noun}{'' if count == 1 else 's'}"

@@ -15,13 +15,12 @@ from simpul.cli.output import compact, echo
 from simpul.cli.queue_commands.queue_dead_letters import id_option
 from simpul.cli.queue_commands.queue_options import (
     check_topic_name,
-    counted,
-    in_utc,
     moment_of,
     no_match,
     subscription_option,
     topic_of,
 )
+from simpul.common.output.wording import counted, in_utc
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
