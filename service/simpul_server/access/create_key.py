@@ -3,14 +3,14 @@
 import msgspec
 
 from simpul_server.access.context import AccessContext
-from simpul_server.access.fields import ERRORS, Allow, Digest, KeyId, TimeMs, checked_scopes
+from simpul_server.access.fields import Allow, Digest, KeyId, TimeMs, checked_scopes
 from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
-from simpul_server.cluster.fields import RequestId
+from simpul_server.cluster.fields import DECISION_ERRORS, RequestId
 from simpul_server.decisions.replicated.commands import CreateKey
 from simpul_server.error_registry import AccessKeysFull, TenantUnknown
 
@@ -45,7 +45,7 @@ DIGEST = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
     name="createKey",
     memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
-    errors=(*ERRORS, AccessKeysFull, TenantUnknown),
+    errors=(*DECISION_ERRORS, AccessKeysFull, TenantUnknown),
     examples=(
         Example({"name": "billing", "digest": DIGEST, "allow": ["queue:publish:orders/"]}, KeyCreated(DIGEST[:12])),
     ),

@@ -3,13 +3,12 @@
 import msgspec
 
 from simpul_server.access.context import AccessContext
-from simpul_server.access.fields import ERRORS
 from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
-from simpul_server.cluster.fields import RequestId
+from simpul_server.cluster.fields import DECISION_ERRORS, RequestId
 from simpul_server.decisions.replicated.commands import EnforceKeys
 
 
@@ -33,7 +32,7 @@ class KeysEnforced(msgspec.Struct):
     name="enforceKeys",
     memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
-    errors=ERRORS,
+    errors=DECISION_ERRORS,
     examples=(Example({"enforce": False}, KeysEnforced(False)),),
 )
 async def enforce_keys(access: AccessContext, request: EnforceKeysRequest, caller: Caller) -> KeysEnforced:

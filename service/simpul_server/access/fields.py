@@ -5,7 +5,6 @@ from typing import Annotated
 from msgspec import Meta
 
 from simpul_server.api.scope import ScopeInvalid, parse_scopes
-from simpul_server.cluster.fields import DECISION_ERRORS
 from simpul_server.decisions.replicated.commands import SCOPES_MAX
 from simpul_server.error_registry import FieldInvalid
 from simpul_server.limits import INTEGER_MAX
@@ -22,7 +21,6 @@ Digest = Annotated[
 ]
 TimeMs = Annotated[int, Meta(ge=0, le=INTEGER_MAX)]
 Allow = Annotated[list[Annotated[str, Meta(max_length=544)]], Meta(max_length=SCOPES_MAX)]
-ERRORS = DECISION_ERRORS
 
 
 def checked_scopes(texts: list[str]) -> tuple[str, ...]:

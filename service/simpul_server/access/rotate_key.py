@@ -4,13 +4,13 @@ import msgspec
 
 from simpul_server.access.context import AccessContext
 from simpul_server.access.create_key import DIGEST, KeyCreated
-from simpul_server.access.fields import ERRORS, Digest, KeyId, TimeMs
+from simpul_server.access.fields import Digest, KeyId, TimeMs
 from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
-from simpul_server.cluster.fields import RequestId
+from simpul_server.cluster.fields import DECISION_ERRORS, RequestId
 from simpul_server.decisions.replicated.commands import RotateKey
 from simpul_server.error_registry import AccessKeysFull, AccessKeyUnknown
 
@@ -33,7 +33,7 @@ class RotateKeyRequest(msgspec.Struct, forbid_unknown_fields=True):
     name="rotateKey",
     memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
-    errors=(*ERRORS, AccessKeyUnknown, AccessKeysFull),
+    errors=(*DECISION_ERRORS, AccessKeyUnknown, AccessKeysFull),
     examples=(
         Example(
             {"key_id": "60303ae22b99", "digest": DIGEST, "old_expires_at_ms": 1_790_000_000_000},

@@ -6,14 +6,14 @@ import msgspec
 from msgspec import Meta
 
 from simpul_server.access.context import AccessContext
-from simpul_server.access.fields import ERRORS, KeyId
+from simpul_server.access.fields import KeyId
 from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
-from simpul_server.cluster.fields import RequestId
+from simpul_server.cluster.fields import DECISION_ERRORS, RequestId
 from simpul_server.decisions.replicated.commands import SetTenant
 
 Quota = Annotated[int, Meta(ge=0, le=1_000_000)]
@@ -45,7 +45,7 @@ class TenantSet(msgspec.Struct):
     name="setTenant",
     memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
-    errors=ERRORS,
+    errors=DECISION_ERRORS,
     examples=(Example({"tenant": "shop", "prefix": "shop/", "requests_per_s": 500}, TenantSet("shop")),),
 )
 async def set_tenant(access: AccessContext, request: SetTenantRequest, caller: Caller) -> TenantSet:
