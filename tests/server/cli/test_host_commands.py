@@ -171,6 +171,8 @@ def test_node_env_is_never_skipped_in_silence(tmp_path: Path, capsys: pytest.Cap
     (node_env := tmp_path / "node.env").write_bytes(b"# a comment\nexport NODE_ID=n3\n")
     assert machine.settings_in(node_env) == {}
     assert "line 2 of" in capsys.readouterr().err
+    node_env.write_bytes(b"# a comment\rNODE_ID=n4\r")
+    assert machine.settings_in(node_env) == {"NODE_ID": "n4"}
     node_env.write_bytes("# geändert\nNODE_ID=n3\n".encode("cp1252"))
     with pytest.raises(Failure, match="line 1 is not UTF-8"):
         machine.settings_in(node_env)

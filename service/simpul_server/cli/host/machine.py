@@ -86,7 +86,7 @@ def settings_in(path: Path) -> dict[str, str]:
     if text.encode() != path.read_bytes():
         note(f"save {path} as UTF-8 without a byte order mark: systemd skips its first line, or refuses it")
     settings = {}
-    for number, line in enumerate(map(str.strip, text.split("\n")), 1):
+    for number, line in enumerate(map(str.strip, text.splitlines()), 1):
         name, equals, value = line.partition("=")
         if equals and name.strip().isidentifier():
             settings[name.strip()] = unquoted(value.strip())
@@ -100,7 +100,13 @@ def run(*command: str | Path, timeout_s: float | None = None) -> str:
     shown = " ".join(map(str, command))
     try:
         done = subprocess.run(
-            command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=timeout_s, check=False
+            command,
+            stdin=subprocess.DEVNULL,
+            capture_output=True,
+            text=True,
+            errors="replace",
+            timeout=timeout_s,
+            check=False,
         )
     except subprocess.TimeoutExpired:
         raise Failure(f"`{shown}` did not end within {timeout_s:g} s") from None

@@ -11,7 +11,7 @@ RESTORE_MARK = "restore-in-progress"
 
 _REFUSE_DURING_RESTORE = (
     f"ExecStartPre=/bin/sh -c '[ ! -e {FOLDER_ON_HOSTS}/{RESTORE_MARK} ] || "
-    '{ echo "Redis does not start during a restore. Finish the steps of simpul host restore"; exit 1; }\''
+    '{ echo "Redis does not start during a restore. Repeat simpul host restore"; exit 1; }\''
 )
 _COMMAND = RedisSetup(servers=(), password="").group_command(FOLDER_ON_HOSTS, f"{FOLDER_ON_HOSTS}/redis.conf")
 _LOG_AS_REDIS = "SyslogIdentifier=redis-server"
