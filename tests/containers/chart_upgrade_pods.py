@@ -126,7 +126,7 @@ class TestMoveFromSentinel:
     ) -> None:
         move = with_image(MOVE, image)
         with sentinel.ledger("the move, with four interruptions", lease_s=LONG_LEASE_S):
-            for last_call in ("scale*", "*remove*", "*sentinel.conf*", "patch*stopped-in-sync*"):
+            for last_call in ("scale*statefulset*", "*sentinel?remove*", "*sentinel.conf*", "patch*stopped-in-sync*"):
                 failure = sentinel.fail(f"{failing_program(tmp_path, 'kubectl', last_call)}\n{move}")
                 assert "repeat this command" in failure, failure
             sentinel.run(move)
@@ -136,8 +136,18 @@ class TestMoveFromSentinel:
 
 
 class TestMoveFromAnOlderRelease:
-    def test_move_replaces_sentinel_and_the_scripts(self, namespace: Namespace, image: str, oldest_image: str) -> None:
-        install_release(namespace, COMMITS["0.16.0"], oldest_image)
+    def test_move_replaces_sentinel_and_the_scripts_and_removes_a_learner_that_is_gone(
+        self, namespace: Namespace, image: str, oldest_image: str
+    ) -> None:
+        install_release(namespace, COMMITS["0.16.0"], oldest_image, "--set nodes.learners=1")
+        namespace.run("""
+            kubectl scale statefulset/$NAME --replicas=0
+            kubectl wait pod -l part=voter --for=delete --timeout=5m
+            kubectl delete pod -l part=learner
+            kubectl scale statefulset/$NAME --replicas=3
+        """)
+        namespace.wait_for(f"{SIMPUL} members", "learner no")
+        namespace.wait_for_voters()
         with namespace.ledger("the move from 0.16.0", lease_s=LONG_LEASE_S):
             namespace.run(with_image(MOVE, image))
             wait_until_healthy(namespace)

@@ -38,7 +38,6 @@ class Pod:
     def write_conf(self, name: str) -> str:
         """Returns the file's path."""
         settings = self.setup.redis_settings(self.server) | {"bind": self._bind}
-        settings.pop("replicaof", None)
         if not self.is_in_group:
             settings["min-replicas-to-write"] = "0"
         write_atomically(self.folder / name, conf_text({**settings, **self._overrides}).encode())
