@@ -55,6 +55,7 @@ class LocalPlatform:
         return self.run_on_volume(server, command, None)
 
     def run_simpul(self, *arguments: str) -> str:
+        assert self._node_url, "the restore has got as far as the nodes, and this test has none"
         result = CliRunner().invoke(cli, [*arguments, "--url", self._node_url], catch_exceptions=False)
         if result.exit_code:
             raise RestoreError(result.stderr)
