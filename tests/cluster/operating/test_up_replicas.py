@@ -120,6 +120,18 @@ def test_clean_restarts_with_and_without_replicas_keep_locks_and_report_no_loss(
         assert not list(up.data.glob("redis-replicas*"))
 
 
+@pytest.mark.parametrize("has_fixed_ports", [False, True])
+def test_clean_restart_warns_of_no_outage_but_a_killed_primary_does(start: Start, has_fixed_ports: bool) -> None:
+    words = (*REPLICAS, "--redis-port", str(free_ports(3)[0] if has_fixed_ports else 0))
+    outage_warnings = r"(?m) warn .*(?:not in use|cannot be used|becomes the primary|does not match|does not respond).*"
+    first = start(*words)
+    assert first.end() == 0
+    second = start(*words, same_as=first)
+    assert re.findall(outage_warnings, first.said + second.said) == []
+    os.kill(primary_pid(second, 1), signal.SIGKILL)
+    wait_until(lambda: re.search(" warn .*becomes the primary", second.said), "the warning of a failover")
+
+
 @pytest.mark.release
 def test_other_clusters_adopt_the_folder_with_api_keys_enforced(start: Start) -> None:
     """The first cluster returns to another's data, and then to data that it has adopted before, but a third owns."""
