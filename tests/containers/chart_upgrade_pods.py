@@ -29,6 +29,8 @@ CHECK, UPGRADE, _, ACTIVATE = procedure(UPGRADE_MANUAL, "Node by node")
 MOVE, REPLACE_NEW_PODS = procedure(
     UPGRADE_MANUAL, "Move from Sentinel to a group", "If the new chart was applied first"
 )
+WAIT_FOR_GROUP = f"{SIMPUL} redis wait"
+"""Not for new locks, which wait for the long lease of the ledger if a learner has granted it."""
 WITH_SENTINEL = COMMITS["0.18.0"]
 """The last release whose chart has Sentinel, and which has the overlay `trial`."""
 
@@ -129,8 +131,7 @@ class TestMoveFromSentinel:
             for last_call in ("scale*statefulset*", "*sentinel?remove*", "*sentinel.conf*", "patch*stopped-in-sync*"):
                 failure = sentinel.fail(f"{failing_program(tmp_path, 'kubectl', last_call)}\n{move}")
                 assert "repeat this command" in failure, failure
-            sentinel.run(move)
-            wait_until_healthy(sentinel)
+            sentinel.run(f"{move}\n{WAIT_FOR_GROUP}")
         assert (images_of_nodes(sentinel), appendfsync_policies(sentinel)) == ({image}, {"always"})
         assert "nothing to do" in sentinel.run(move)
 
@@ -149,8 +150,7 @@ class TestMoveFromAnOlderRelease:
         namespace.wait_for(f"{SIMPUL} members", "learner no")
         namespace.wait_for_voters()
         with namespace.ledger("the move from 0.16.0", lease_s=LONG_LEASE_S):
-            namespace.run(with_image(MOVE, image))
-            wait_until_healthy(namespace)
+            namespace.run(with_image(f"{MOVE}\n{WAIT_FOR_GROUP}", image))
 
 
 class TestStopAll:
