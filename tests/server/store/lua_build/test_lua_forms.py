@@ -92,7 +92,7 @@ def test_source_in_a_code_page_is_refused_with_its_file_and_line(root: Path) -> 
         built(root, script.encode(), module.encode("cp1252"))
 
 
-@pytest.mark.parametrize("file", ["keys.toml"])
+@pytest.mark.parametrize("file", ["keys.toml", "layout.toml"])
 @pytest.mark.parametrize("content", [b"a = \n", "# é".encode("cp1252")])
 def test_invalid_toml_is_refused_with_its_file_and_line(root: Path, file: str, content: bytes) -> None:
     (root / file).write_bytes(content)
