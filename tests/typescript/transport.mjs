@@ -244,7 +244,7 @@ for (const [name, write, status, code, retry] of [
   ["an increment", increment, 422, "field_missing", "same-id"],
   ["an increment", increment, 404, "not_found", "same-id"],
   ["an increment", increment, 422, "field_invalid", "no"],
-  ["an increment", increment, 401, "key_unknown", "no"],
+  ["an increment", increment, 421, "host_unknown", "no"],
   ["an evictable put", (sp) => sp.cache.put("a", 1, { ttlMs: 1, evictable: true }), 422, "field_unknown", "same-id"],
   ["a numbered signal", (sp) => sp.job("t", "j").send("item"), 422, "field_unknown", "same-id"],
 ]) {
@@ -263,7 +263,7 @@ test("the messages of a batch are not published again after its retry was refuse
   const responses = [UNKNOWN_OUTCOME, refusalOf(422, "field_unknown")];
   const { address, requests } = await mockNode(t, () => responses.shift() ?? [200, { id: "1", duplicate: false }]);
   const topic = client(t, { urls: address }).sp.topic("t");
-  await assert.rejects(topic.publishMany([1, 2]), { code: "field_unknown", retry: "same-id" });
+  await assert.rejects(topic.publishMany([{ data: 1 }, { data: 2 }]), { code: "field_unknown", retry: "same-id" });
   assert.equal(requests.length, 2);
 });
 
