@@ -23,7 +23,7 @@ _force_option = click.option(
 
 @click.group(cls=OperatorGroup)
 def host() -> None:
-    """Routine jobs on a host that `simpul init` has set up. Run them there, as root, unless a command says otherwise."""
+    """Routine jobs on a host that `simpul init` has set up. Run them there as root, unless one says otherwise."""
 
 
 @host.command()
