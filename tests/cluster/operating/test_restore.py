@@ -59,7 +59,10 @@ def keeping_overwritten_data(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_group_restore_is_repeated_after_each_failed_step_and_then_undone(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    with replication_group(tmp_path, [FLAVOUR] * 3) as group, cluster(tmp_path, group.url, 1, **PATIENT) as (node,):
+    with (
+        replication_group(tmp_path, [FLAVOUR] * 3, "--appendfsync", "always") as group,
+        cluster(tmp_path, group.url, 1, SIMPUL_ACCEPT_RISKS="", **PATIENT) as (node,),
+    ):
         platform = LocalPlatform(group.servers, node.url, appendonly="yes")
         publish(node, "saved")
         snapshot = take_snapshot(group.wait_until_in_sync(node)[1], tmp_path / "redis.rdb")
