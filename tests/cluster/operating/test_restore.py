@@ -1,12 +1,11 @@
 """The driver of a restore, with real servers and a node. tests/hosts and tests/containers run it on each platform."""
 
 import fcntl
-import itertools
 import os
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 import pytest
@@ -23,6 +22,8 @@ from tests.harness.support import ROOT, RedisServer, cluster, redis_server
 
 FLAVOUR = "redis-7"
 APPEND_ONLY = ("--appendonly", "yes")
+LAST_STOP, FIRST_SWAP, FIRST_UNMARKING, LAST_START = 11, 12, 15, 20
+"""The numbers of these steps in the restore of a group."""
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs_server(FLAVOUR)]
 
@@ -55,9 +56,16 @@ def keeping_overwritten_data(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(GroupMember, "command", lambda self: ["sh", str(KEEP_SCRIPT), str(self.folder), *command(self)])
 
 
+@pytest.mark.parametrize(
+    "failing_steps",
+    [
+        pytest.param((FIRST_SWAP, FIRST_UNMARKING), id="two steps"),
+        pytest.param(range(1, LAST_START + 1), id="each step", marks=[pytest.mark.release, pytest.mark.timeout(1200)]),
+    ],
+)
 @pytest.mark.usefixtures("keeping_overwritten_data")
-def test_group_restore_is_repeated_after_each_failed_step_and_then_undone(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+def test_group_restore_is_repeated_after_failed_steps_and_then_undone(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], failing_steps: Sequence[int]
 ) -> None:
     with (
         replication_group(tmp_path, [FLAVOUR] * 3, "--appendfsync", "always") as group,
@@ -74,18 +82,14 @@ def test_group_restore_is_repeated_after_each_failed_step_and_then_undone(
             (server.folder / "overwritten").mkdir(exist_ok=True)
             (server.folder / "overwritten/earlier").touch()
 
-        for platform.steps_left in itertools.count(1):
-            try:
+        for step in failing_steps:
+            platform.steps_left = step
+            with pytest.raises(RestoreError, match="the connection broke"):
                 Restore(platform).from_snapshot(snapshot)
-                break
-            except RestoreError as error:
-                failure = str(error)
-            assert "the connection broke" in failure
             newer = list(filter(has_later_message, group.servers))
             if newer != group.servers:
                 assert all(server.process is None and platform.is_marked(server) for server in newer)
-        assert platform.steps_left > 0
-        platform.steps_left = -1
+        Restore(platform).from_snapshot(snapshot)
         assert message_ids(node) == ["saved"]
         require_held(node, hold)
 
@@ -100,13 +104,12 @@ def test_group_restore_is_repeated_after_each_failed_step_and_then_undone(
 def test_interrupted_group_restore_is_cancelled_only_until_data_has_moved(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    last_stop, first_swap = 11, 12
     with replication_group(tmp_path, [FLAVOUR] * 3) as group, cluster(tmp_path, group.url, 1, **PATIENT) as (node,):
         platform = LocalPlatform(group.servers, node.url, appendonly="yes")
         snapshot = take_snapshot(group.wait_until_in_sync(node)[1], tmp_path / "redis.rdb")
         publish(node, "later")
 
-        platform.steps_left = last_stop
+        platform.steps_left = LAST_STOP
         with pytest.raises(RestoreError, match="or use --cancel"):
             Restore(platform).from_snapshot(snapshot)
         assert [server.process for server in group.servers] == [None] * 3
@@ -114,7 +117,7 @@ def test_interrupted_group_restore_is_cancelled_only_until_data_has_moved(
         group.wait_until_in_sync(node)
         assert message_ids(node) == ["later"]
 
-        platform.steps_left = first_swap
+        platform.steps_left = FIRST_SWAP
         with pytest.raises(RestoreError, match="may already be replaced"):
             Restore(platform).from_snapshot(snapshot)
         with pytest.raises(RestoreError, match="has begun to replace the data"):
