@@ -33,8 +33,8 @@ def shell(line: str) -> subprocess.CompletedProcess[str]:
 
 
 def test_json_is_sent_as_it_is_and_other_text_as_a_string(sp: Simpul, name: Name) -> None:
-    strings = ["-", f"@{__file__}", "'{to:a}'", "[a,b]", "[", "False", "0207e51", "42e7051", "NaN"]
-    documents = ['"False"', "[1, 2]", "4207e51"]
+    strings = ["-", f"@{__file__}", "'{to:a}'", "[a,b]", "[", "False", "0207e51", "42e7051", "4207e51", "NaN"]
+    documents = ['"False"', "[1, 2]", "9.90", "1e6", "4207e+51"]
     texts = [*strings, *documents]
     for arguments, stdin in ((texts, "not for this command"), ([], "\n".join(texts))):
         topic = sp.topic(name())
