@@ -66,7 +66,7 @@ def test_utf_16_on_the_standard_input_is_refused_by_name(sp: Simpul, name: Name,
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("command", ["cache put k", "queue import t", "cluster import -"])
+@pytest.mark.parametrize("command", ["cache put k", "queue import t", "cluster import -", "queue purge t"])
 def test_closed_standard_input_is_refused_in_one_line(command: str) -> None:
     done = shell(f"simpul {command} <&-")
     assert (done.returncode, done.stderr) == (1, "simpul: the standard input is closed\n")

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 import click
 from click.core import ParameterSource
 
-from simpul.cli.options import json_option, url_option
+from simpul.cli.options import json_option, require_input, url_option
 from simpul.cli.output import compact, echo, one_line
 from simpul.cli.queue_commands.queue_options import check_topic_name, subscription_option, topic_of
 from simpul.common.output.terminal_text import escaped
@@ -175,6 +175,7 @@ def purge(
     if ids and has_state and state != "dead":
         hints.warning(f"--state {state} does not narrow --id: these messages are removed in any state")
     if not yes:
+        require_input()
         click.confirm(escaped(f"Remove {_describe_purge(source, state, ids, group)}?"), abort=True, err=True)
     requests = Purge(source, hints)
     count = source._client._run(requests.run(state, ids or None, group, only_dead_ids=state == "dead"))
