@@ -74,7 +74,7 @@ def test_clean_stop_of_a_redis_that_was_never_admitted_hides_no_crash(tmp_path: 
         assert generation_and_losses(second) == (2, [2])
 
 
-async def run_redis(folder: Path, command: str = "INCR count") -> bool:
+async def run_redis(folder: Path, command: str = "INCR simpul:count") -> bool:
     """Starts Redis for one command. Returns whether that start followed a clean stop."""
     server = await local_redis.start(folder)
     with redis.Redis.from_url(server.url) as client:
