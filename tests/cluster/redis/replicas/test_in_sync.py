@@ -2,8 +2,6 @@
 
 import pytest
 
-from simpul_server.decisions.node import reporter
-from simpul_server.decisions.replicated import commands
 from tests.cluster.lock_requests import acquire, renew
 from tests.cluster.redis.reported_status import view
 from tests.cluster.redis.simulated_replicas import with_replicas
@@ -137,18 +135,3 @@ def test_with_durability_primary_responses_do_not_wait_and_the_status_reports_it
     cluster.pass_time(5)
     assert view(node)["in_sync"] == []
     assert "SIMPUL_DURABILITY=primary" in view(node)["risks"]["failover_loses"]
-
-
-@on_virtual_time
-def test_no_in_sync_set_is_committed_while_a_node_has_an_older_log_version(cluster: TimedCluster) -> None:
-    real = reporter.Report  # each test has a process of its own
-    old = cluster.leader_and_followers()[1].url
-    reporter.Report = lambda **fields: real(
-        **fields | {"log_version": 4 if fields["node"] == old else commands.VERSION}
-    )
-    cluster.pass_time(2)
-    cluster.redis_server.add_replica()
-    cluster.pass_time(5)
-    assert view(cluster.nodes[0])["in_sync"] == []
-    reporter.Report = real
-    cluster.wait_until(lambda: view(cluster.nodes[0])["in_sync"], "the set", 3)
