@@ -194,6 +194,7 @@ class TestGroup:
 
     def test_keys_of_the_backup_work_after_a_lost_majority(self, site: Site) -> None:
         site.as_client("simpul queue publish adopted 1")
+        site.type(BACK_UP)
         old_id = json.loads((site.folder / "backup/cluster.json").read_text())["cluster_id"]
         for script in ("systemctl stop simpul; mkdir old; mv /var/lib/simpul/* old", "systemctl start simpul"):
             for host in site.hosts:
