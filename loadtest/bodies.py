@@ -1,4 +1,4 @@
-"""The bodies of requests, with the fields that the clients send by default. Nodes from release 0.2.0 on accept them.
+"""The bodies of requests, with the fields that the clients send by default.
 
 A request id is a large part of what a write costs, because Redis stores the outcome under it. So a body that has one
 serves for one request: a second would be recognized as a retry. tests/measuring compares them with the Python client's.

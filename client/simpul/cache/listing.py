@@ -27,7 +27,7 @@ def list_keys(prefix: str) -> Flow[list[str]]:
 
 
 def remaining_ttl(key: str) -> Flow[float | None]:
-    """A touch never shortens a lifetime, so the shortest one only reports it. Nodes of every release support this."""
+    """A touch never shortens a lifetime, so the shortest one only reports it."""
     try:
         reply = yield cache_calls.touch(key, 0.001, ())
     except KeyAbsent:

@@ -185,7 +185,7 @@ class Receiver:
     def _requeue_unread(self) -> None:
         """Requeues what stopped consumers have left in the inbox. The program may never drain it again."""
         self._is_requeue_deferred = False
-        # One request requeues them, so that another consumer does not get a later message in their midst.
+        # One request requeues them all, so that no other consumer gets a later message between them.
         with self._deliveries.in_one_round():
             for tag, fetcher in self._unread.copy().items():
                 if fetcher.is_stopped and self._unread.pop(tag, None) is not None:

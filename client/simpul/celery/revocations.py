@@ -19,7 +19,7 @@ from simpul.celery.outages import is_transient
 from simpul.celery.values import key_part
 
 RECORDED_HEADER = "simpul_revocation_recorded"
-"""The sender of a command sets it. Workers record the commands without it, whose sender could not store them."""
+"""Marks a command that its sender has recorded. Workers record the commands that lack this header."""
 KEPT_S = DELAY_S_MAX + 7 * 24 * 3600.0
 """A worker checks every waiting task at least once in DELAY_S_MAX. The rest is for a backlog, or stopped workers."""
 _log = logging.getLogger("simpul.celery")

@@ -1,4 +1,4 @@
-"""Cron expressions as people write them, in the one form that is stored and that nodes of every release read."""
+"""Converts cron expressions as people write them to the one form that nodes store."""
 
 import re
 

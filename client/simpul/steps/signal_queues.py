@@ -54,7 +54,7 @@ class SignalQueues:
         return queue + suffix, [next(filter(self._is_unread, signals))]
 
     def former_name(self, step_name: str, journal: Journal) -> str | None:
-        """The name under which an older worker has stored this call."""
+        """The name of this call in the stored journal, if that has it under the member's name."""
         former = self._former_names.get(step_name)
         return former if former in journal.earlier_steps else None
 

@@ -54,7 +54,7 @@ class KeylessClients:
         return msgspec.msgpack.encode(self.latest())
 
     async def of_all_nodes(self, member: Member) -> dict[str, list[Keyless] | None]:
-        """By the node's URL. None if the node does not respond, or its release does not know this request."""
+        """By the node's URL. None if the node does not respond, or refuses the request."""
         nodes = member.by_url()
         clients = await asyncio.gather(*(self._of_node(member, node) for node in nodes.values()))
         return dict(zip(nodes, clients, strict=True))

@@ -128,7 +128,7 @@ class Operation(Declared):
     """The path. By default, it consists of the names of the folder and of the function, with hyphens."""
     errors: tuple[type[SimpulError], ...] = ()
     refusal: Mapping[str, Any] = field(default_factory=dict)
-    """Extra fields of a 409 or 412, such as granted: false, kept for compatibility with clients that read them."""
+    """Extra fields of a 409 or 412, such as granted: false, for callers that read the body instead of the status."""
     payload_field: str = "body"
     """The request field that holds arbitrary JSON. The error for a body that is nested too deeply names it."""
     examples: tuple[Example, ...] = ()

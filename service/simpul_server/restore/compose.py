@@ -62,7 +62,7 @@ class Compose:
         raise RestoreError("no node is running")
 
     def _container(self, *services: str) -> Any:
-        """That of the first service that has one. It may be stopped."""
+        """The container of the first of these services that has one. It may be stopped."""
         containers = self._containers()
         for service in services:
             if service in containers:

@@ -27,12 +27,12 @@ from simpul_server.restore.platform import Platform, RestoreError
 
 POLL_EVERY_S = 1.0
 NODE_WAIT_S = 300.0
-"""For any node to respond. Those of a new release may still be starting."""
+"""How long to wait until a node responds. The nodes of a new installation may still be starting."""
 READY_WAIT_S = 1_800.0
-"""For the servers to load and copy the data."""
+"""How long to wait until the servers have loaded and copied the data."""
 
 _VOLUME_PROGRAM = Path(__file__).with_name("volume.py")
-_FORMAT_TRIAL = r"""
+_LOAD_EMPTY_SNAPSHOT = r"""
 server=$(command -v redis-server || echo valkey-server)
 if $server --version | grep ' v=6\.' >&2; then echo 'A restore needs Redis 7 or later.' >&2; exit 1; fi
 folder=$(mktemp -d) && trap 'rm -r "$folder"' EXIT && cd "$folder" || exit
@@ -138,7 +138,7 @@ class Restore:
     def _require_loadable(self, server: str, snapshot_format: str) -> None:
         """redis-check-rdb accepts formats that the server does not, and may be of another version."""
         try:
-            self._platform.run_beside_redis(server, ["sh", "-c", _FORMAT_TRIAL, "sh", snapshot_format])
+            self._platform.run_beside_redis(server, ["sh", "-c", _LOAD_EMPTY_SNAPSHOT, "sh", snapshot_format])
         except RestoreError as error:
             raise RestoreError(f"{server} did not load a snapshot of the format {snapshot_format}: {error}") from None
 

@@ -12,7 +12,7 @@ class RestoreError(Exception):
 
 
 class Platform(Protocol):
-    """Each method raises RestoreError."""
+    """Stops and starts the Redis servers of one installation, and runs commands there. Methods raise RestoreError."""
 
     servers: Sequence[str]
     """The Redis servers, as `simpul redis failover` names them. The first gets a snapshot."""
@@ -32,7 +32,7 @@ class Platform(Protocol):
         """Returns when all servers have stopped. They stop in this order, or all at once."""
 
     def start(self) -> None:
-        """Does not wait for the servers."""
+        """Starts all servers, and does not wait for them."""
 
     def run_on_volume(self, server: str, command: Sequence[str], stdin: IO[bytes]) -> str:
         """Runs a command where the server's folder and Python are, whether the server runs or not."""

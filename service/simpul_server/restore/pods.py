@@ -20,7 +20,7 @@ class Pods:
     folder = "/data"
     mark = "restore-unfinished"
     outdated_files: Sequence[str] = ("group.conf", "redis.conf", "sentinel.conf", "redis.pid", "confirmed-offset")
-    """By these, a server refuses the volume of another kind of release. It writes its configuration at each start."""
+    """With these files, a server would refuse the volume as that of another set-up. Each start rewrites its own."""
     manual = "docs/operate/kubernetes-backup.md"
 
     def __init__(self, name: str) -> None:
@@ -73,7 +73,7 @@ class Pods:
         return self._temporary_pods[server]
 
     def _start_temporary_pod(self, server: str, machine: str | None) -> None:
-        """`machine` is that of the server's pod. The volume may be unable to attach to another."""
+        """Starts it on `machine`, where the server's pod is, because the volume may be unable to attach elsewhere."""
         run("kubectl", "get", f"pvc/data-{server}")
         with tempfile.TemporaryFile() as manifest:
             manifest.write(json.dumps(self._temporary_pod(server, machine)).encode())
@@ -85,7 +85,7 @@ class Pods:
             raise RestoreError(f"{error}\n{run('kubectl', 'events', '--for', pod)}") from None
 
     def _temporary_pod(self, server: str, machine: str | None) -> dict[str, Any]:
-        """Like the server's pod, but without the label by which Services and the StatefulSet find that."""
+        """Like the server's pod, but without the label by which Services and the StatefulSet select pods."""
         metadata, spec = self._template["metadata"], self._template["spec"]
         labels = {key: value for key, value in metadata["labels"].items() if key != "app"}
         container = {field: self._container[field] for field in _KEPT_FIELDS if field in self._container}

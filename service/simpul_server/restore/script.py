@@ -18,7 +18,7 @@ CANCEL_HELP = "End an interrupted restore that has not replaced any data yet."
 
 
 def perform(platform: Platform, file: Path | None, undo: str | None, *, cancel: bool) -> None:
-    """Without an action, it lists the previous data. Raises RestoreError."""
+    """Restores, undoes or cancels. Without any of these, it lists the previous data. Raises RestoreError."""
     for number in (signal.SIGTERM, signal.SIGHUP):
         if signal.getsignal(number) != signal.SIG_IGN:  # as under nohup
             signal.signal(number, signal.default_int_handler)  # so that the advice is printed, and temporary pods go
@@ -36,7 +36,7 @@ def perform(platform: Platform, file: Path | None, undo: str | None, *, cancel: 
 def main(
     parser: argparse.ArgumentParser, open_platform: Callable[[argparse.Namespace], AbstractContextManager[Platform]]
 ) -> None:
-    """`parser` has the arguments of the platform."""
+    """Parses the command line, and performs its action. `parser` already has the platform's own arguments."""
     action = parser.add_mutually_exclusive_group(required=True)
     action.add_argument("file", metavar="FILE", nargs="?", type=Path, help="The redis.rdb of a backup.")
     action.add_argument("--undo", metavar="SERVER/FOLDER", help=UNDO_HELP)

@@ -84,16 +84,6 @@ def switch_scripts(nodes: list[NodeProcess], path: str, version: str) -> None:
     wait_until(lambda: all(active(node) == version for node in nodes), "all nodes to use these scripts")
 
 
-def complete_upgrade(nodes: list[NodeProcess]) -> None:
-    """Restart each node of an earlier release as this checkout, and activate its scripts."""
-    for node in nodes:
-        if node.command != NodeProcess.command:
-            node.command = NodeProcess.command
-            upgrade(node, ROOT)
-    wait_until(lambda: stage(nodes[-1], bundle.shipped()).status == 200, "the set to be staged")
-    switch_scripts(nodes, "/scripts/activate", bundle.shipped().version)
-
-
 def sets(node: HttpNode) -> dict[str, dict[str, Any]]:
     return dict(node.get("/scripts").json["sets"])
 

@@ -29,7 +29,7 @@ _SHORT_WAIT_S = 0.5
 transit. Also while the key is refused or declared settings are unsent, so that the outcome is reported soon."""
 _PAUSE_S = 0.5
 _REFUSED_PAUSE_S = 10.0
-"""The pause after a persistent error, such as that from nodes which are not upgraded yet."""
+"""The pause after a persistent error."""
 _log = logging.getLogger("simpul")
 
 OnCancel = Callable[[str, Collection[str]], None]

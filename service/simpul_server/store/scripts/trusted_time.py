@@ -129,8 +129,8 @@ class TrustedTime:
     def learn(self, times_ms: Sequence[int], sent_at: float) -> None:
         """Adopt the trusted times from the leader's response to a report that this node sent at `sent_at`.
 
-        The times refer to the report's arrival, so a network delay only loosens the bounds. A leader of an earlier
-        release sends no times, and calls then carry no bound.
+        The times refer to the report's arrival, so a network delay only loosens the bounds. Without a time for
+        their partition, calls carry no bound.
         """
         offsets = [_Offset(time_ms / 1000 - sent_at, sent_at) if time_ms else None for time_ms in times_ms]
         self._offsets = offsets or [None] * PARTITIONS

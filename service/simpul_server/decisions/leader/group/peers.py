@@ -45,8 +45,8 @@ class Peers:
     # Their REDIS_URL
 
     def without_this_group(self) -> list[str]:
-        """The names of the nodes that name other servers, or have not reported. A silent node may run an earlier
-        release, which would exit at the first choice. A founder that has never run does not count."""
+        """The names of the nodes that name other servers, or have not reported. A silent node may still have
+        another REDIS_URL. A founder that has never run does not count."""
         member, latest, own = self._member, self._node_statuses.latest, sorted(self._group.url.seeds)
         known = (node for node in member.members.names if node in latest or node in member.machine.state.nodes)
         others = (node for node in known if node not in latest or sorted(latest[node].report.group) != own)
