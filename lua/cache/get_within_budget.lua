@@ -27,8 +27,8 @@ if refusal then
 end
 local reply, read_bytes, bytes_max = { OK, counter }, 0, tonumber(ARGV.bytes_max)
 
--- Finds the length of a Redis string by binary search. STRLEN is not used, because ACL users that were set up for earlier
--- releases may not run it.
+-- Finds the length of a Redis string by binary search. STRLEN is not used, because the documented Redis user
+-- (docs/reference/redis-user.md) may not run it.
 local function length_of(key)
   local length, step = 0, 1048576
   while step >= 1 do

@@ -178,7 +178,7 @@ def _confirm_enforcement(node: Node, *, is_agreed: bool) -> None:
     click.echo("\n".join(table(rows)))
     if is_agreed:
         return
-    # For compatibility, --yes is needed only for the clients of nodes that this shell reaches at their own URLs.
+    # It asks only about the clients of nodes that this shell reaches at their own URLs.
     if any(page and page["without_key"] for page in pages.values()):
         click.confirm("Refuse them?", abort=True)
     else:

@@ -52,7 +52,7 @@ def settings(topic: str, changes: tuple[str, ...], subscription: str | None, url
         echo(compact(found.settings))
         return
     for name, value in found.settings.items():
-        echo(f"{name:<19}{_setting(name, value)}")
+        echo(f"{name:<19}{_with_unit(value)}")
 
 
 def _change(text: str) -> tuple[str, Any]:
@@ -112,14 +112,12 @@ def status(topic: str, subscription: str | None, url: str | None, as_json: bool)
     ]
     if paused:
         echo(f"{'paused':<12}{', '.join(paused)}")
-    settings = [
-        f"{name} {_setting(name, value)}" for name, value in found.settings.items() if value not in (None, False)
-    ]
+    settings = [f"{name} {_with_unit(value)}" for name, value in found.settings.items() if value not in (None, False)]
     echo(f"{'settings':<12}{', '.join(settings)}")
 
 
-def _setting(name: str, value: object) -> str:
-    """A setting with its unit if it is a time."""
+def _with_unit(value: object) -> str:
+    """The value of a setting, with its unit if it is a time."""
     if not isinstance(value, float):
         return as_line(value)
     for seconds, unit in ((86_400, "days"), (3_600, "hours")):

@@ -1,7 +1,6 @@
 """Why a generation begins: a text for operators, and the flags on which later decisions depend.
 
-Nodes of 0.18.0 parse the text instead of the flags, and so do clients that cannot use GET /cluster/emptied.
-`cause_flags.py` has the phrases that they search for.
+The text must contain the phrases of `cause_flags.py`, which says why.
 """
 
 from collections.abc import Collection
