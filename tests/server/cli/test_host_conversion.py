@@ -8,12 +8,12 @@ import pytest
 from click.testing import CliRunner, Result
 from simpul.cli.main import cli
 
+from simpul_server.cli.common import Failure
 from simpul_server.cli.host import machine, releases
 from simpul_server.cli.host.local_redis import LocalRedis
 from simpul_server.cli.host.machine import settings_in
 from simpul_server.cli.host.redis_unit import START_LINES
-from simpul_server.migrations.hosts import conversion
-from simpul_server.migrations.hosts.start_command import with_start_lines
+from simpul_server.migrations.hosts import conversion, start_command
 from tests.harness.nodes.releases import COMMITS, Release, require_commit
 
 pytestmark = pytest.mark.slow
@@ -113,6 +113,14 @@ def test_host_is_not_converted_if_its_node_would_refuse_to_start_in_a_group(
 
 def test_unit_of_0_9_0_is_converted_with_its_other_lines_and_a_start_command_of_the_operator_stays() -> None:
     unit = "[Service]\nExecStart=/usr/bin/redis-server /var/lib/simpul-redis/redis.conf\nNice=-5\n"
-    assert with_start_lines(unit).splitlines() == ["[Service]", *START_LINES, "Nice=-5"]
+    assert start_command.with_start_lines(unit).splitlines() == ["[Service]", *START_LINES, "Nice=-5"]
     own = unit.replace("redis-server", "valkey-server")
-    assert with_start_lines(own) == own
+    assert start_command.with_start_lines(own) == own
+
+
+def test_start_command_of_the_operator_must_be_put_back_for_the_move(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Today's lines would be wrong advice: their script is not installed yet, and their option comes too early."""
+    shown = "{ path=/usr/bin/redis-server ; argv[]=/usr/bin/redis-server /var/lib/simpul-redis/redis.conf --hz 5 ; }"
+    monkeypatch.setattr(start_command, "unit_property", lambda *_: shown)
+    with pytest.raises(Failure, match="Put back the one that `simpul init` wrote"):
+        start_command.require_replaceable()

@@ -1,11 +1,9 @@
-"""The configuration and the files of a Redis server on this machine."""
+"""Reads the configuration and the replies of a Redis server on this machine, and flushes files."""
 
 import os
 import re
 import shlex
 from pathlib import Path
-
-EMPTY_SNAPSHOT_BYTES_MAX = 100
 
 
 class LocalRedis:
@@ -23,16 +21,6 @@ class LocalRedis:
         values = self.values(name)
         words = shlex.split(values[-1]) if values else []
         return words[0] if words else default
-
-    def has_data(self) -> bool:
-        folder = Path(self.setting("dir"))
-        if self.setting("appendonly") == "yes":
-            name = self.setting("appendfilename", "appendonly.aof")
-            parts = folder / self.setting("appenddirname", "appendonlydir")
-            files = [*folder.glob(name), *parts.glob("*.aof"), *parts.glob("*.rdb")]
-        else:
-            files = list(folder.glob(self.setting("dbfilename", "dump.rdb")))
-        return any(file.stat().st_size > (EMPTY_SNAPSHOT_BYTES_MAX if file.suffix == ".rdb" else 0) for file in files)
 
 
 def flush(path: Path) -> None:

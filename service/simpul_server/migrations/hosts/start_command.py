@@ -27,7 +27,10 @@ def starts_unassigned() -> bool:
 def require_replaceable() -> None:
     """Raises Failure unless Redis will start unassigned after `install`."""
     if not (starts_unassigned() or re.search(rf"argv\[\]={_SHIPPED_COMMAND} ;", _command())):
-        raise Failure(_ADVICE)
+        raise Failure(
+            f"{UNIT.name} has a start command of your own. Put back the one that `simpul init` wrote, and run "
+            "`systemctl daemon-reload`. Repeat your changes after the conversion. Nothing was changed"
+        )
 
 
 def install() -> None:
