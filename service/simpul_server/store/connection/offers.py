@@ -31,6 +31,7 @@ GUARDS = (
 """The names of the risks that are metrics. The others depend on settings that a link reads only when it connects."""
 COMMANDS_UNTESTED = "commands_untested"
 _ONLY_AS_PRIMARY = "cannot be used with replica"
+_NOT_SERVING_YET = ("LOADING", "MASTERDOWN")
 FAILOVER_LOSES = "a failover loses what the replica had not received yet"
 
 
@@ -292,5 +293,7 @@ async def ask_offers(send: Send, info: bytes, untested: Mapping[str, str]) -> Of
 
 
 def _is_refusal(reply: object) -> bool:
-    """A replica refuses WAIT and WAITAOF for its role. That shows that it has them, and that the user may."""
-    return isinstance(reply, hiredis.ReplyError) and _ONLY_AS_PRIMARY not in str(reply)
+    """Redis checks its role and its state only for a command that it has, and that the user may run."""
+    if not isinstance(reply, hiredis.ReplyError):
+        return False
+    return _ONLY_AS_PRIMARY not in str(reply) and not str(reply).startswith(_NOT_SERVING_YET)

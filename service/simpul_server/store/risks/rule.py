@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from simpul_server.settings.config import Config
-from simpul_server.settings.redis_url import Topology
+from simpul_server.settings.redis_url import Topology, parse
 from simpul_server.settings.risks import RISKS
 from simpul_server.store.connection import advice
 from simpul_server.store.connection.offers import Offers
@@ -36,8 +36,8 @@ class ServerFacts(NamedTuple):
     """What was read from one server."""
 
     offers: Offers
-    online_replicas: tuple[str, ...] = ()
-    """The addresses that they announce."""
+    replicas: tuple[str, ...] = ()
+    """The addresses that the connected ones announce, including those that are still getting their copy."""
     cluster_replicas: int = 0
     """How many replicas Redis Cluster knows of, connected or not."""
     min_replicas_to_write: int = 0
@@ -45,12 +45,6 @@ class ServerFacts(NamedTuple):
     """`no-appendfsync-on-rewrite`."""
     has_foreign_keys: bool | None = False
     """None if the server refuses SCAN."""
-
-    @property
-    def connected_replicas(self) -> int:
-        """Also those that still receive their copy. A backup such as `redis-cli --rdb` has no port, and is none."""
-        without_port = sum(",port=0," in value for value in self.offers.info.values())
-        return self.offers.replicas - without_port
 
     @property
     def priority(self) -> int:
@@ -89,6 +83,14 @@ def merged(hazards: Iterable[Hazard]) -> list[Hazard]:
     return [hazard._replace(addresses=tuple(found)) for hazard, found in addresses.items()]
 
 
+def accepted_effects(config: Config) -> dict[str, str]:
+    """The risks that a node's settings accept, each with its effect."""
+    names = set(config.accepted_risks)
+    if config.lets_primary_write_alone and parse(config.redis_url).topology is not Topology.GROUP:
+        names.add("failover")
+    return {name: RISKS[name] for name in sorted(names)}
+
+
 def how_to_accept(hazards: Collection[Hazard], config: Config) -> str:
     names = config.accepted_risks | {hazard.risk for hazard in hazards}
     return f"To accept the loss instead, set SIMPUL_ACCEPT_RISKS={','.join(sorted(names))} on every node."
@@ -122,16 +124,16 @@ def _of_failover(
     offers = primary.offers
     if offers.hidden_ids:
         yield Hazard("failover", f"INFO lacks {offers.hidden_ids}, so a lock can get two holders", advice.OTHER_REDIS)
-    if config.durability == "primary" or config.in_sync_minimum == 0:
-        return  # these settings say that the primary may write alone
+    if config.lets_primary_write_alone:
+        return
     for risk in offers.unconfirmed_replicas:
         yield Hazard("failover", risk.cause, risk.action)
     # Sentinel and Redis Cluster can promote a replica that is away now.
     expects_failover = topology is Topology.SENTINEL or primary.cluster_replicas > 0
     if expects_failover and not offers.replicas and not offers.allows("WAIT"):
         yield Hazard("failover", "it refuses WAIT", advice.ALLOW_WAIT)
-    backups = sum(replica is not None and not replica.priority for replica in replicas)
-    if expects_failover or primary.connected_replicas > backups:
+    has_promotable = any(replica is None or replica.priority for replica in replicas)
+    if expects_failover or has_promotable:
         yield from _of_stale_replicas(primary, replicas, config, topology)
 
 

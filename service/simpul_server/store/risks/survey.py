@@ -1,6 +1,7 @@
 """Reads from Redis what the rule needs, on connections of its own. It writes nothing."""
 
 import asyncio
+import re
 from collections.abc import Collection, Iterable
 from contextlib import closing
 from typing import Any
@@ -9,7 +10,7 @@ import hiredis
 
 from simpul_server.keys import Keys
 from simpul_server.settings.config import Config
-from simpul_server.settings.redis_url import Topology, parse
+from simpul_server.settings.redis_url import Topology, join, parse
 from simpul_server.settings.risks import RISKS
 from simpul_server.store.connection.dial import DialError, Line, dial
 from simpul_server.store.connection.examination import read_info
@@ -17,7 +18,6 @@ from simpul_server.store.connection.multiplexer import Multiplexer
 from simpul_server.store.connection.offers import Offers, ask_offers
 from simpul_server.store.connection.redis_permissions import Send
 from simpul_server.store.durability.replica_probe import dial_replica
-from simpul_server.store.durability.replication import replication_of
 from simpul_server.store.risks.rule import Hazard, ServerFacts, hazards_of_group, hazards_of_primary, merged
 from simpul_server.store.topology.by_hand import find_primaries
 from simpul_server.store.topology.group_connection import CONNECTION_ERRORS, describe_error
@@ -29,6 +29,7 @@ _OWN_PREFIX = b"simpul:"
 """The keys of a cluster with another name are no risk, because Simpul never flushes."""
 _CLIENT_NAME = "simpul-risks"
 _SETTINGS = ("appendonly", "min-replicas-to-write", "no-appendfsync-on-rewrite")
+_REPLICA = re.compile(r"\nslave\d+:ip=([^,]*),port=(\d+),")
 
 
 async def unaccepted_hazards(config: Config) -> list[Hazard]:
@@ -78,10 +79,10 @@ class Survey:
         primary = await self._try_to_read(address)
         if isinstance(primary, DialError):
             raise primary
-        results = await asyncio.gather(*(self._try_to_read(at, is_replica=True) for at in primary.online_replicas))
+        results = await asyncio.gather(*(self._try_to_read(at, is_replica=True) for at in primary.replicas))
         replicas = {
             at: result if isinstance(result, ServerFacts) else None
-            for at, result in zip(primary.online_replicas, results, strict=True)
+            for at, result in zip(primary.replicas, results, strict=True)
         }
         return hazards_of_primary(address, primary, replicas, self._config, self._url.topology)
 
@@ -93,11 +94,11 @@ class Survey:
             else:
                 line = await dial(server, client_name=_CLIENT_NAME, timeout_s=self._timeout_s)
             with closing(line):
-                return await self._read(address, line)
+                return await self._read(address, line, searches_keys="flush" in self._names and not is_replica)
         except CONNECTION_ERRORS as error:
             return DialError(f"the risks of {address} cannot be read: {describe_error(error)}")
 
-    async def _read(self, address: str, line: Line) -> ServerFacts:
+    async def _read(self, address: str, line: Line, *, searches_keys: bool) -> ServerFacts:
         info = await read_info(line, self._timeout_s)
         connection = Multiplexer(address=address, in_flight_max=100, timeout_s=self._timeout_s, on_lost=lambda _: None)
 
@@ -106,30 +107,34 @@ class Survey:
 
         try:
             connection.attach(line.detach())
-            return await self._facts(send, info)
+            return await self._facts(send, info, searches_keys=searches_keys)
         finally:
             connection.close("the survey is over")
 
-    async def _facts(self, send: Send, info: bytes) -> ServerFacts:
+    async def _facts(self, send: Send, info: bytes, *, searches_keys: bool) -> ServerFacts:
         offers = await ask_offers(send, info, untested={})
         appendonly, minimum, skips_fsync = await asyncio.gather(*(send("CONFIG", "GET", name) for name in _SETTINGS))
         if _is_yes(appendonly):
             offers = offers.with_aof_enabled()
-        replication = replication_of(info)
-        online = replication.copied if replication else ()
-        is_cluster_primary = replication is not None and self._url.topology is Topology.CLUSTER
+        is_cluster_primary = offers.info.get("role") == "master" and self._url.topology is Topology.CLUSTER
         return ServerFacts(
             offers,
-            online_replicas=tuple(address for address in online if not address.endswith(":0")),
+            replicas=_replica_addresses(info),
             cluster_replicas=_count_own_replicas(await send("CLUSTER", "NODES")) if is_cluster_primary else 0,
             min_replicas_to_write=offers.min_replicas_to_write(minimum),
             skips_fsync_in_rewrite=_is_yes(skips_fsync),
-            has_foreign_keys="flush" in self._names and await _has_foreign_keys(send, offers),
+            has_foreign_keys=searches_keys and await _has_foreign_keys(send, offers),
         )
 
 
 def _is_yes(config_reply: object) -> bool:
     return isinstance(config_reply, list) and config_reply[1:] == [b"yes"]
+
+
+def _replica_addresses(info: bytes) -> tuple[str, ...]:
+    """A backup such as `redis-cli --rdb` has no port, and is no replica. Valkey can list a replica twice."""
+    announced = _REPLICA.findall(info.decode("utf-8", "replace"))
+    return tuple(dict.fromkeys(join(host, port) for host, port in announced if port != "0"))
 
 
 def _count_own_replicas(cluster_nodes: object) -> int:

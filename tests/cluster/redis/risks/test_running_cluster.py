@@ -78,6 +78,17 @@ def test_later_risk_stops_no_node_and_pages_until_it_is_accepted(tmp_path: Path,
         assert_lasting_state_pages(tmp_path, node, pages=False)
 
 
+@pytest.mark.parametrize("setting", [{"SIMPUL_DURABILITY": "primary"}, {"SIMPUL_IN_SYNC_MIN": "0"}], ids=str)
+def test_setting_that_lets_the_primary_write_alone_shows_as_an_accepted_risk(
+    tmp_path: Path, safe_server: RedisServer, setting: dict[str, str]
+) -> None:
+    line = "accepted failover: a failover can lose"
+    assert line in checked(safe_server.url, **STRICT, **setting)[1]
+    with strict_node(tmp_path, safe_server.url, **setting) as node:
+        wait_until_serving(node)
+        assert status_text(node).count(line) == 1
+
+
 def test_backup_that_reads_the_replication_stream_is_no_replica(safe_server: RedisServer) -> None:
     """`redis-cli --rdb` begins like this."""
     ask(safe_server, "CONFIG", "SET", "repl-diskless-sync-delay", "0")
