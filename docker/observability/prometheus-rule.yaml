@@ -174,6 +174,16 @@ spec:
           annotations:
             summary: "{{ $labels.instance }} cannot count its topics, so the alerts about them cannot fire"
             page: docs/operate/runbook.md#simpultopicsnotcounted
+        # Prometheus gets pseudonyms now, and got the real names a day ago.
+        - alert: SimpulNamesHidden
+          expr: |-
+            max(last_over_time(simpul_names_hidden[2m])) > 0
+            and count(last_over_time(simpul_store_up[1h] offset 1d))
+            unless max(last_over_time(simpul_names_hidden[1h] offset 1d)) > 0
+          labels: { severity: ticket }
+          annotations:
+            summary: "Topics and locks now have pseudonyms in Prometheus: rules, routes and silences that name them no longer match"
+            page: docs/operate/runbook.md#simpulnameshidden
         - alert: SimpulTopicFull
           expr: sum(rate(simpul_answers_total{endpoint=~"/queue/publish|/atomic",status="429"}[2m])) > 0
           for: 5m

@@ -214,3 +214,23 @@ def test_matcher_from_the_runbook_leaves_one_topic_out(
     values |= {"ready_age_seconds": "0+60x130", "without_worker": "1x130"}
     series = series_of(topic, "n1", **values) | series_of("other", "n1", **values)
     assert_alerts(tmp_path, series, 60, {"until 130m": firing(alert, "other")}, {alert})
+
+
+@pytest.mark.parametrize(
+    ("hidden", "fires_at"),
+    [
+        pytest.param("_x1800 1x1800", {"31h", "53h"}, id="a release without pseudonyms is upgraded"),
+        pytest.param("0x1799 1x1800", {"31h", "53h"}, id="the key is replaced"),
+        pytest.param("0x1799 1x59 stale 1x1739", {"31h", "53h"}, id="a scrape fails"),
+        pytest.param("0x1799 1x119 0x1680", {"31h"}, id="the key gets its scopes back"),
+        pytest.param("1x3600", set(), id="there were always pseudonyms"),
+        pytest.param("_x1800 0x1800", set(), id="the key got its scopes before the upgrade"),
+    ],
+)
+def test_names_hidden_fires_for_a_day_after_pseudonyms_replace_names(
+    tmp_path: Path, hidden: str, fires_at: set[str]
+) -> None:
+    alert = "SimpulNamesHidden"
+    series = {"simpul_store_up": "1x3600", "simpul_names_hidden": hidden}
+    expected = {time: firing(alert, "") if time in fires_at else set() for time in ("1h", "25h", "31h", "53h", "55h")}
+    assert_alerts(tmp_path, series, 60, expected, {alert})

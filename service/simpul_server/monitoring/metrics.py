@@ -12,7 +12,7 @@ from simpul_server.api.caller import Caller
 from simpul_server.api.read import Text, read
 from simpul_server.api.scope import Need
 from simpul_server.api.visibility import Visibility, VisibleNames
-from simpul_server.monitoring.hidden_labels import as_seen
+from simpul_server.monitoring.hidden_labels import as_seen, visibility_metrics
 from simpul_server.runtime.clock import busy_s, steady_s
 from simpul_server.runtime.shielding import shielded
 from simpul_server.runtime.time_slices import TimeSlice
@@ -42,7 +42,7 @@ class Metrics:
     def __init__(self, *sources: Source, refresh: Callable[[], Awaitable[None]]) -> None:
         """`refresh` is called before each page is made."""
         self.registry = CollectorRegistry()
-        self.registry.register(_Collected(*sources))
+        self.registry.register(_Collected(*sources, visibility_metrics))
         ProcessCollector(registry=self.registry)
         GCCollector(registry=self.registry)
         self._refresh = refresh

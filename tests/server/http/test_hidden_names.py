@@ -131,6 +131,16 @@ def test_hidden_entries_are_still_listed(guarded: Guarded) -> None:
     assert re.search(r"^paused +subscription 'hidden-", result.stdout, re.MULTILINE)
 
 
+@pytest.mark.parametrize(
+    ("scopes", "value"),
+    [(MONITOR, 1), (NEIGHBOUR, 1), ((*MONITOR, "queue:read:"), 1), ((*MONITOR, "queue:read:", "lock:read:"), 0)],
+)
+def test_metrics_say_whether_their_labels_can_have_pseudonyms(
+    guarded: Guarded, scopes: tuple[str, ...], value: int
+) -> None:
+    assert f"\nsimpul_names_hidden {value}.0\n" in get(guarded, "/metrics", guarded.key(*scopes)).body.decode()
+
+
 def test_metrics_keep_each_series_under_a_stable_pseudonym(guarded: Guarded) -> None:
     def series(key: str) -> set[str]:
         page = get(guarded, "/metrics", key).body.decode()
