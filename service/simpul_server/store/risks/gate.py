@@ -16,7 +16,7 @@ import msgspec
 from simpul_server.error_registry import StoreUnavailable
 from simpul_server.runtime.private_files import sync_folder, write_atomically
 from simpul_server.settings.config import Config
-from simpul_server.settings.redis_url import parse
+from simpul_server.settings.redis_url import Topology, parse
 from simpul_server.settings.risks import RISKS
 from simpul_server.store.risks.rule import refusal_text
 from simpul_server.store.risks.survey import Survey
@@ -40,13 +40,18 @@ class RisksNotAccepted(StoreUnavailable):
 class _Pass(msgspec.Struct, frozen=True):
     """The record: this Redis had no risks but the accepted ones when the node began to use it."""
 
-    servers: tuple[str, ...]
+    topology: Topology
+    seeds: frozenset[str]
     service: str
     database: int
     accepted: frozenset[str]
 
-    def is_about_same_redis(self, other: "_Pass") -> bool:
-        return (self.servers, self.service, self.database) == (other.servers, other.service, other.database)
+    def covers_redis_of(self, later: "_Pass") -> bool:
+        if (self.topology, self.service, self.database) != (later.topology, later.service, later.database):
+            return False
+        if self.topology in (Topology.SENTINEL, Topology.CLUSTER):
+            return bool(self.seeds & later.seeds)  # each of these addresses leads to all servers
+        return later.seeds <= self.seeds
 
 
 class RiskGate:
@@ -55,17 +60,20 @@ class RiskGate:
         database = int(dict(url.options).get("db", 0))
         self._config = config
         self._path = Path(config.data_dir) / f"checked-{config.cluster_name}-{config.node_id}.json"
-        self._pass = _Pass(tuple(sorted(url.seeds)), url.service, database, config.accepted_risks)
+        self._pass = _Pass(url.topology, frozenset(url.seeds), url.service, database, config.accepted_risks)
         # A node that leaves loses its folder, so it would check at every start. The voters check for it.
-        self._unchecked = config.accepted_risks if config.leaves else self._read_unchecked()
-        """The risks that this Redis was never checked for, or that were accepted since."""
+        self._recorded = self._pass if config.leaves else self._read_record()
         self._has_refused = False
+
+    @property
+    def risks_to_check(self) -> frozenset[str]:
+        return self._recorded.accepted - self._pass.accepted
 
     async def check(self, address: str) -> None:
         """Raises RisksNotAccepted or DialError unless the primary at this address may be used."""
         if self._has_refused:
             await asyncio.sleep(RECHECK_S)
-        hazards = await Survey(self._config, self._unchecked - self._pass.accepted).hazards([address])
+        hazards = await Survey(self._config, self.risks_to_check).hazards([address])
         self._has_refused = bool(hazards)
         if hazards:
             refusal = RisksNotAccepted(address=address, reason="it can lose acknowledged writes")
@@ -74,21 +82,23 @@ class RiskGate:
 
     def record_pass(self) -> None:
         """Call this when the primaries of all partitions are in use."""
-        if self._unchecked == self._pass.accepted:
+        if self._recorded == self._pass:
             return
-        self._unchecked = self._pass.accepted
+        self._recorded = self._pass
         try:
             write_atomically(self._path, msgspec.json.encode(self._pass))
             sync_folder(self._path.parent)
         except OSError as error:
             log.warning("the next start checks Redis again, because %s cannot be written: %s", self._path, error)
 
-    def _read_unchecked(self) -> frozenset[str]:
+    def _read_record(self) -> _Pass:
+        """A Redis that was never checked counts as one that has passed with every risk accepted."""
+        unchecked = msgspec.structs.replace(self._pass, accepted=frozenset(RISKS))
         try:
             recorded = msgspec.json.decode(self._path.read_bytes(), type=_Pass)
         except FileNotFoundError:
-            return frozenset(RISKS)
+            return unchecked
         except (OSError, msgspec.DecodeError) as error:
             log.warning("Redis is checked again, because %s cannot be read: %s", self._path, error)
-            return frozenset(RISKS)
-        return recorded.accepted if recorded.is_about_same_redis(self._pass) else frozenset(RISKS)
+            return unchecked
+        return recorded if recorded.covers_redis_of(self._pass) else unchecked
