@@ -29,7 +29,7 @@ _OWN_PREFIX = b"simpul:"
 """The keys of a cluster with another name are no risk, because Simpul never flushes."""
 _CLIENT_NAME = "simpul-risks"
 _SETTINGS = ("appendonly", "min-replicas-to-write", "no-appendfsync-on-rewrite")
-_REPLICA = re.compile(r"\nslave\d+:ip=([^,]*),port=(\d+),")
+_REPLICA = re.compile(r"\nslave\d+:ip=(.*?),port=(\d+),")
 
 
 async def unaccepted_hazards(config: Config) -> list[Hazard]:

@@ -64,3 +64,13 @@ def test_replica_that_cannot_serve_yet_still_has_waitaof(tmp_path: Path, hindran
         group = f"redis+group://127.0.0.1:{primary.port},127.0.0.1:{replica.port}"
         for url in (primary.url, group):
             assert unaccepted_risks(url, SIMPUL_DURABILITY="fsync", SIMPUL_IN_SYNC_MIN="0") == [], url
+
+
+@pytest.mark.parametrize("host", ["[::1]", "[a,b]"])
+def test_replica_that_announces_no_host_is_a_risk_of_a_failover(tmp_path: Path, host: str) -> None:
+    with (
+        redis_server(tmp_path / "primary", DEFAULT_FLAVOUR, *SAFE, *NO_COPY_YET) as primary,
+        redis_server(tmp_path / "replica", DEFAULT_FLAVOUR, *SAFE, "--replica-announce-ip", host) as replica,
+    ):
+        attach(replica, primary)
+        assert unaccepted_risks(primary.url) == ["failover"]
