@@ -179,6 +179,7 @@ test("after an unknown outcome only the whole request is retried", async (t) => 
 const FAILURES = {
   field_missing: [UNKNOWN_OUTCOME, refusal(422, "field_missing")],
   field_unknown: [UNKNOWN_OUTCOME, refusal(422, "field_unknown")],
+  body_too_large: [UNKNOWN_OUTCOME, refusal(413, "body_too_large")],
   key_expired: [UNKNOWN_OUTCOME, refusal(401, "key_expired")],
   not_a_node: [[200, { ok: true }]],
   upstream_timeout: [[504, { code: "upstream_timeout" }]], // of a gateway
@@ -198,7 +199,7 @@ for (const [code, responses] of Object.entries(FAILURES)) {
     assert.ok(first instanceof SimpulError && first !== second);
     assert.deepEqual(
       [first.code, first.retry],
-      [code, ["key_expired", "upstream_timeout"].includes(code) ? "no" : "same-id"],
+      [code, ["body_too_large", "key_expired", "upstream_timeout"].includes(code) ? "no" : "same-id"],
     );
     if (responses.length > 1) assert.match(first.message, /An earlier attempt may have been executed/);
     assert.deepEqual(first, second);

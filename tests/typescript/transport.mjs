@@ -245,6 +245,8 @@ for (const [name, write, status, code, retry] of [
   ["an increment", increment, 404, "not_found", "same-id"],
   ["an increment", increment, 422, "field_invalid", "no"],
   ["an increment", increment, 421, "host_unknown", "no"],
+  ["an increment", increment, 403, "origin_foreign", "no"],
+  ["an increment", increment, 413, "body_too_large", "no"],
   ["an evictable put", (sp) => sp.cache.put("a", 1, { ttlMs: 1, evictable: true }), 422, "field_unknown", "same-id"],
   ["a numbered signal", (sp) => sp.job("t", "j").send("item"), 422, "field_unknown", "same-id"],
 ]) {
@@ -266,6 +268,32 @@ test("the messages of a batch are not published again after its retry was refuse
   await assert.rejects(topic.publishMany([{ data: 1 }, { data: 2 }]), { code: "field_unknown", retry: "same-id" });
   assert.equal(requests.length, 2);
 });
+
+for (const [status, code, isExecuted] of [
+  [413, "body_too_large", true],
+  [413, "body_too_large", false],
+  [422, "field_invalid", true],
+]) {
+  const outcome = isExecuted ? "executed" : "lost";
+  test(`a batch whose first attempt was ${outcome} is stored once if its retry gets ${code}`, async (t) => {
+    const [stored, usedIds] = [[], new Set()];
+    const execute = ({ request_id, messages, data }) => {
+      if (usedIds.has(request_id)) return refusalOf(422, "request_id_reused");
+      usedIds.add(request_id);
+      stored.push(...(messages?.map((message) => message.data) ?? [data]));
+      return [200, messages ? { ids: messages.map(() => "1"), duplicates: [] } : { id: "1", duplicate: false }];
+    };
+    const { address, requests } = await mockNode(t, ({ body }) => {
+      if (requests.length === 1 && isExecuted) execute(body);
+      return [UNKNOWN_OUTCOME, refusalOf(status, code)][requests.length - 1] ?? execute(body);
+    });
+    const topic = client(t, { urls: address }).sp.topic("t");
+    const results = await Promise.allSettled([1, 2, 3, 4].map((data) => topic.publish(data)));
+    assert.deepEqual(stored, [1, 2, 3, 4]);
+    const retries = results.map(({ reason }) => reason?.retry);
+    assert.deepEqual(retries, Array(4).fill(isExecuted ? "same-id" : undefined));
+  });
+}
 
 test("an idle connection is closed", async (t) => {
   shorten(t, "transport/pool", "IDLE_MS_MAX", 90);

@@ -19,7 +19,7 @@ from simpul.error import SimpulError
 from simpul.errors import BatchTooLarge, BodyTooLarge, ScopeMissing, TopicFull
 from simpul.queue.hints import log_publish_warning
 from simpul.transport.call import Call, Flow, Reply, call
-from simpul.transport.earlier_attempts import allow_for_published_part
+from simpul.transport.earlier_attempts import allow_for_published_part, error_of_resent_part
 from simpul.transport.request_id import new_request_id
 
 _BATCH_BYTES_MAX = BODY_BYTES_MAX // 4
@@ -86,6 +86,13 @@ class Batcher(Generic[Waiting]):
         """Parts of a batch that was refused, in order. Each is sent again as its own request."""
         self._batch_max = PUBLISH_BATCH_MAX
         """Maximum number of messages in a request. A topic with subscriptions or a small `max_length` takes fewer."""
+        self._request_id = ""
+        """The id of the latest request."""
+        self._is_id_unconfirmed = False
+        """Whether the parts in `_resend` are of a request that an earlier attempt may have executed.
+
+        They then keep its id until one is stored. A node refuses that id if it has executed the whole batch.
+        """
 
     def add(self, waiting: Waiting) -> None:
         self._waiting.append(waiting)
@@ -100,6 +107,7 @@ class Batcher(Generic[Waiting]):
         """
         if self._resend:
             return self._resend.popleft()
+        self._is_id_unconfirmed = False
         if not self._waiting:
             self._batch_max = PUBLISH_BATCH_MAX  # a lowered limit is forgotten, because the topic may change
         batch: list[Waiting] = []
@@ -129,10 +137,13 @@ class Batcher(Generic[Waiting]):
             fields = {"messages": [item.message for item in batch]}
         if job is not None:
             fields |= {"publisher_topic": job.topic, "publisher_id": job.id}
-        request = call(PublishRequest(topic=self._topic, request_id=new_request_id(), **fields))
+        if not self._is_id_unconfirmed:
+            self._request_id = new_request_id()
+        request = call(PublishRequest(topic=self._topic, request_id=self._request_id, **fields))
         return request if is_in_step is None else msgspec.structs.replace(request, is_in_step=is_in_step)
 
     def stored(self, batch: list[Waiting], body: bytes) -> None:
+        self._is_id_unconfirmed = False
         if len(batch) == 1:
             single = _decode_one(body)
             log_publish_warning(self._topic, single.warning)
@@ -161,7 +172,8 @@ class Batcher(Generic[Waiting]):
 
         If the error names one message, the others are sent without it. A batch that is too large is split.
         """
-        _name_field_as_in_batch(error)
+        error = self.error_for_callers(error)
+        self._is_id_unconfirmed |= error.is_repeat and error.retry == "no"
         found = _MESSAGE_INDEX.match(str(error.fields.get("field", "")))
         if len(batch) == 1 or error.retry == "same-id" or error.status == 503:
             self._refuse(batch, error)
@@ -184,6 +196,11 @@ class Batcher(Generic[Waiting]):
         if error.code == "topic_full":
             while self._resend:
                 self._refuse(self._resend.popleft(), error)
+
+    def error_for_callers(self, error: SimpulError) -> SimpulError:
+        """The error of the latest request, as the callers of its messages get it."""
+        _name_field_as_in_batch(error)
+        return error_of_resent_part(error) if self._is_id_unconfirmed else error
 
     def _resend_first(self, parts: list[list[Waiting]]) -> None:
         """Queues the parts of a batch in their order, ahead of all others."""
@@ -295,8 +312,10 @@ def _send_all(batcher: Batcher[_Collected], job: FamilyJob | None) -> Flow[None]
             reply = yield from _send(batcher, batch, job)
         except SimpulError as error:
             if not isinstance(error, BatchTooLarge) and not _is_body_too_large(error):
-                _name_field_as_in_batch(error)
-                raise
+                reported = batcher.error_for_callers(error)
+                if reported is error:
+                    raise
+                raise reported from error
             batcher.refused(batch, error)
         else:
             batcher.stored(batch, reply.body)

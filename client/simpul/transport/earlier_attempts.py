@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 
-from simpul.error import SimpulError
+from simpul.error import NoAnswer, SimpulError
 from simpul.transport.call import Call
 
 _READ_PATH = re.compile(r"/cache/(get|mget|wait)|/queue/(dead-groups|export|find|find-batch|left|peek|search|steps)")
@@ -16,7 +16,19 @@ _NO_EFFECT = re.compile(r" ?(The request was not sent|Nothing was (changed|grant
 _MAY_HAVE_RUN = "An earlier attempt may have been executed."
 _UNKNOWN_TO_NODE = frozenset({"field_missing", "field_unknown", "not_found"})
 """The refusals of a node that does not know the request. During an upgrade, another node may have executed it."""
-_FINAL_BEFORE_SCRIPT = frozenset({"field_invalid", "host_unknown", "key_expired", "key_unknown", "scope_missing"})
+_FINAL_BEFORE_SCRIPT = frozenset(
+    {
+        "body_too_large",
+        "field_invalid",
+        "head_too_large",
+        "host_unknown",
+        "key_expired",
+        "key_missing",
+        "key_unknown",
+        "origin_foreign",
+        "scope_missing",
+    }
+)
 """Refusals that a retry would get again. An earlier attempt may have met another node, or a key that was valid."""
 
 
@@ -27,7 +39,21 @@ def without_no_effect_claim(text: str) -> str:
 def allow_for_earlier_attempt(call: Call, error: SimpulError) -> None:
     """Corrects the error of a call of which an earlier attempt may have been executed."""
     is_read = not call.body or _READ_PATH.fullmatch(call.path)
-    if is_read or not _leaves_outcome_open(error):
+    if not is_read:
+        _allow_for_earlier_write(error)
+
+
+def error_of_resent_part(error: SimpulError) -> SimpulError:
+    """The error of a part of a batch that was sent under the id of the whole, which may have been executed."""
+    if error.code == "request_id_reused":
+        return NoAnswer("The response to this message's batch was lost, and its retry was refused.", _MAY_HAVE_RUN)
+    if _MAY_HAVE_RUN not in error.detail:
+        _allow_for_earlier_write(error)
+    return error
+
+
+def _allow_for_earlier_write(error: SimpulError) -> None:
+    if not _leaves_outcome_open(error):
         return
     if error.retry == "later" or error.code in _UNKNOWN_TO_NODE:
         error.retry = "same-id"
@@ -63,7 +89,8 @@ def _leaves_outcome_open(error: SimpulError) -> bool:
     """
     if error.retry == "later":
         return not _is_script_verdict(error)
-    is_before_script = error.status == 503 or error.code in _UNKNOWN_TO_NODE | _FINAL_BEFORE_SCRIPT
+    is_limit_of_proxy = error.status == 413 and not error.code
+    is_before_script = error.status == 503 or is_limit_of_proxy or error.code in _UNKNOWN_TO_NODE | _FINAL_BEFORE_SCRIPT
     return error.retry == "no" and is_before_script
 
 
