@@ -9,7 +9,7 @@ from simpul.common.output.terminal_text import escaped
 
 from simpul_server.error_registry import ScopeMissing
 
-NAMES = ["a b", "it's", '"$HOME" `id`', "a;b|c&", "*", "~", "#", "!!", "=ls", "\\", "größe", "a\nb", ""]
+NAMES = ["a b", "it's", '"$HOME" `id`', "a;b|c&", "*", "~", "#", "!!", "=ls", "\\", "größe", "a\u202eb\x1b", "a\nb", ""]
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="it needs a POSIX shell")

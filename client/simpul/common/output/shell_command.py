@@ -6,6 +6,7 @@ import re
 import shlex
 import sys
 from collections.abc import Sequence
+from itertools import groupby
 
 _PLAIN_ON_WINDOWS = re.compile(r"[\w./:=~-]+", re.ASCII)
 
@@ -25,7 +26,18 @@ def quoted(word: str) -> str:
 def _quoted_on_unix(word: str) -> str:
     if word.startswith("="):  # zsh would look for a program of that name
         return f"'='{_quoted_on_unix(word[1:])}"
-    return shlex.quote(word)
+    runs = groupby(word, lambda character: character.isprintable() or character == "\n")
+    return "".join((shlex.quote if is_shown else _as_printf)("".join(run)) for is_shown, run in runs) or "''"
+
+
+def _as_printf(characters: str) -> str:
+    """Terminals and logs would get these characters as escapes, which a shell does not read."""
+    try:
+        raw = characters.encode(errors="surrogateescape")  # the bytes of a path or an argument that is not UTF-8
+    except UnicodeEncodeError:
+        raw = characters.encode(errors="surrogatepass")
+    escapes = "".join(f"\\{byte:03o}" for byte in raw)
+    return f"\"$(printf '{escapes}')\""
 
 
 def _quoted_on_windows(word: str) -> str:
