@@ -227,6 +227,7 @@ test("a child in a saga waits for a worker that knows its task", async (t) => {
 for (const [title, in_saga, now_ms, isPostponed] of [
   ["in a saga is postponed within an hour of its enqueueing", true, 3_604_000, true],
   ["in a saga uses an attempt after that hour", true, 3_605_000, false],
+  ["that has only released cleanups uses an attempt", true, undefined, false],
   ["outside a saga uses an attempt", undefined, 5_000, false],
 ]) {
   test(`a child with an unknown task ${title}`, async (t) => {
