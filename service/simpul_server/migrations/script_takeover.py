@@ -29,7 +29,10 @@ class _PackedSet(msgspec.Struct, array_like=True):
 @lru_cache(_CACHED_SETS)
 def is_obsolete(packed: bytes) -> bool:
     """Whether a set of the log is from 0.16.0 or earlier. Its layout cannot show that: later releases write 10, too."""
-    found = msgspec.msgpack.decode(zlib.decompressobj().decompress(packed), type=_PackedSet)
+    try:
+        found = msgspec.msgpack.decode(zlib.decompressobj().decompress(packed), type=_PackedSet)
+    except (zlib.error, msgspec.DecodeError):
+        return False  # a later release has packed it, and `usable_set` reports that
     return found.layout <= _LAST_OBSOLETE_LAYOUT and bool(found.scripts)
 
 

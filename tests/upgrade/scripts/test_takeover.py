@@ -1,10 +1,14 @@
 """The upgrade of a cluster whose active script set is from 0.16.0 or earlier: all nodes stop for it."""
 
+import zlib
 from pathlib import Path
 
+import msgspec
 import pytest
 
-from simpul_server.migrations.script_takeover import LiveNode, obstacle
+from simpul_server.decisions.node.stored_sets import usable_set
+from simpul_server.decisions.replicated.state import StoredSet
+from simpul_server.migrations.script_takeover import LiveNode, is_obsolete, obstacle
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.nodes.edited_releases import active, simpul
 from tests.harness.nodes.releases import COMMITS, Release
@@ -29,6 +33,14 @@ def test_takeover_needs_a_majority_of_voters_and_no_node_of_another_release(
     live_nodes: list[LiveNode], has_waited: bool, expected: str | None
 ) -> None:
     assert obstacle("new", live_nodes, voters=3, has_waited_for_reports=has_waited) == expected
+
+
+@pytest.mark.parametrize(
+    "packed", [b"another compression", zlib.compress(msgspec.msgpack.encode({"layout": 10}))], ids=["bytes", "fields"]
+)
+def test_set_in_a_later_packed_form_is_unusable_and_is_not_taken_over(packed: bytes) -> None:
+    assert not is_obsolete(packed)
+    assert str(usable_set("later", StoredSet(packed, 10, (10,), 0))).startswith("this release cannot read it")
 
 
 def install_checkout(node: NodeProcess) -> None:
