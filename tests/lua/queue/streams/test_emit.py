@@ -1,5 +1,7 @@
 """queue.emit. What readers see is in tests/server/queue/jobs/test_streams.py."""
 
+import pytest
+
 from tests.lua.queue.streams.stream_calls import begin_job, emit
 from tests.lua.runner import Runner
 
@@ -28,6 +30,19 @@ def test_expired_receipt_stores_nothing(run: Runner) -> None:
     run.redis.zadd(run.key("inflight", "topic"), {"j": 1})
     assert emit(run, delivery, 1).code == "receipt_expired"
     assert not run.redis.exists(run.key("job_stream", "topic"))
+
+
+@pytest.mark.parametrize("script", ["queue.emit", "queue.drop_streams"])
+def test_call_without_the_eviction_index_fails_before_any_write(
+    run: Runner, monkeypatch: pytest.MonkeyPatch, script: str
+) -> None:
+    delivery, key, evalsha = begin_job(run), run.key("job_stream", "topic"), run.evalsha
+    run.redis.set(key, "the stream of an earlier job")
+    monkeypatch.setattr(run, "evalsha", lambda called, keys, argv: evalsha(called, keys[:-1], argv))
+    arguments = {"number": 1, "batch": "items", **delivery} if script == "queue.emit" else {"items": [{"id": "j"}]}
+    with pytest.raises(AssertionError, match="the eviction index is missing"):
+        run.call(script, "topic", **arguments)
+    assert run.redis.get(key) == b"the stream of an earlier job"
 
 
 def test_load_of_a_journal_needs_no_command_to_learn_of_the_stream(run: Runner) -> None:
