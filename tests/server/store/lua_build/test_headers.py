@@ -224,8 +224,14 @@ def test_the_registry_has_no_dead_entries() -> None:
     sources = "".join(
         path.read_text() for path in (ROOT / "service").rglob("*.py") if path.name not in ("error_registry.py",)
     )
-    for entry in read(Path(bundle.sources_dir()) / "errors.toml"):
-        assert entry.code in replied or re.search(rf"\b{entry.class_name}\b", sources), f"nothing raises {entry.code}"
+    entries = read(Path(bundle.sources_dir()) / "errors.toml")
+    unraised = {
+        entry.code
+        for entry in entries
+        if entry.code not in replied and not re.search(rf"\b{entry.class_name}\b", sources)
+    }
+    # Only a release that adds a command to the log raises this code. It stays, because programs import its class.
+    assert unraised <= {"node_outdated"}
 
 
 def test_every_refusal_of_a_script_is_known_to_python() -> None:
