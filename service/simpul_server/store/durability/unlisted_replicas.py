@@ -39,10 +39,14 @@ class UnlistedReplicas:
                 self._seen.add(address)
 
     async def find_backups(self, prober: ReplicaProber, replication: Replication, replication_id: str) -> None:
-        """Ask the connected replicas for their priority. One that does not respond counts as promotable."""
-        if connected := self._seen & replication.copied.keys():
-            probes = await prober.probe(connected, replication, replication_id)
-            self._backups -= connected
+        """Ask the replicas for their priority. One that confirms writes but does not respond counts as promotable.
+
+        Only probes that have already ended count. Otherwise a backup that exits or hangs during its probe would look
+        like such a replica, and writes would wait for it in vain.
+        """
+        if confirming := {address for address in self._seen if not replication.is_silent(address)}:
+            probes = await prober.probe(confirming, replication, replication_id, wait_s=0)
+            self._backups -= confirming
             self._backups |= {address for address, probe in probes.items() if probe.is_backup}
 
     def clear(self) -> None:

@@ -1,9 +1,12 @@
 """A node without a delegation also waits for replicas that may have joined the in-sync set meanwhile."""
 
+import asyncio
 from pathlib import Path
 
 import pytest
 
+from simpul_server.settings.redis_url import parse
+from simpul_server.store.durability import replica_probe
 from simpul_server.store.durability.replication import Replication
 from simpul_server.store.durability.unlisted_replicas import UnlistedReplicas
 from tests.cluster.redis.replicas.setups import BACKUP, primary_with
@@ -12,7 +15,7 @@ from tests.cluster.redis.simulated_replicas import with_replicas
 from tests.cluster.write_probes import PUBLISH
 from tests.harness.nodes.raft_cluster import delegation_left_s, kill
 from tests.harness.redis.redis_servers import ask
-from tests.harness.support import cluster, wait_until
+from tests.harness.support import DEADLINE_S, cluster, wait_until
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 pytestmark = pytest.mark.slow
@@ -69,6 +72,40 @@ def test_download_of_a_snapshot_is_not_awaited() -> None:
     unlisted = UnlistedReplicas(lambda: True)
     unlisted.observe(Replication(9, {"tool:0": 0, "replica:1": 5}, {"tool:0": 0, "replica:1": 0}, frozenset()))
     assert unlisted.addresses == {"replica:1"}
+
+
+@pytest.mark.parametrize("fault", ["exits during a probe", "hangs", "is unreachable, but confirms writes"])
+def test_backup_that_fails_a_probe_is_awaited_only_if_it_still_confirms_writes(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, fault: str
+) -> None:
+    """Its priority may then have changed. The test supplies the primary's view, which can predate a fault."""
+    monkeypatch.setattr(replica_probe, "REFRESH_S", 0)
+    monkeypatch.setattr(replica_probe, "RESPONSE_S", DEADLINE_S)
+
+    async def awaited_replicas() -> set[str]:
+        async def ask_primary(*words: str) -> object:
+            return list(ask(primary, *words))
+
+        prober = replica_probe.ReplicaProber(parse(primary.url).server, ask_primary, client_name="test")
+        replication_id = ask(primary, "INFO", "replication")["master_replid"]
+        confirming = Replication(9, {address: 9}, {address: 0}, frozenset())
+        unlisted = UnlistedReplicas(lambda: True)
+        unlisted.observe(confirming)
+        await prober.probe([address], confirming, replication_id, wait_s=None)
+        await unlisted.find_backups(prober, confirming, replication_id)
+        assert unlisted.addresses == set()
+
+        backup.kill()
+        if fault != "exits during a probe":
+            prober.forget(address)
+            await prober.probe([address], confirming, replication_id, wait_s=None)
+        latest = confirming._replace(silent_s={address: 3}) if fault == "hangs" else confirming
+        await unlisted.find_backups(prober, latest, replication_id)
+        return unlisted.addresses
+
+    with primary_with(tmp_path, BACKUP) as (primary, backup):
+        address = f"127.0.0.1:{backup.port}"
+        assert asyncio.run(awaited_replicas()) == ({address} if "confirms" in fault else set())
 
 
 @pytest.mark.release
