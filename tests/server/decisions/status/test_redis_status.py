@@ -25,7 +25,7 @@ async def test_each_primary_is_shown_unless_it_is_away_or_answers_with_an_error(
     found: Any = primaries
 
     async def shown() -> dict[str, inspection.RedisView | None]:
-        return await inspection.redis(found, log.machine, "replicas")
+        return (await inspection.redis(found, log.machine, "replicas")).views
 
     one, two = (await shown()).values()
     assert one is not None
