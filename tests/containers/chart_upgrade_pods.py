@@ -140,7 +140,8 @@ class TestMoveFromAnOlderRelease:
     def test_move_replaces_sentinel_and_the_scripts_and_removes_a_learner_that_is_gone(
         self, namespace: Namespace, image: str, oldest_image: str
     ) -> None:
-        install_release(namespace, COMMITS["0.16.0"], oldest_image, "--set nodes.learners=1")
+        as_by_helm_3 = "--server-side=false"
+        install_release(namespace, COMMITS["0.16.0"], oldest_image, f"--set nodes.learners=1 {as_by_helm_3}")
         namespace.run("""
             kubectl scale statefulset/$NAME --replicas=0
             kubectl wait pod -l part=voter --for=delete --timeout=5m
@@ -163,7 +164,7 @@ class TestStopAll:
         namespace.run(with_image(f"{CHECK.strip()} '{RISKS}'", image))
         with namespace.ledger("all nodes stop for an upgrade", lease_s=LONG_LEASE_S):
             namespace.follow("--replicas=0")
-            options = f"--force-conflicts --set 'nodes.settings.SIMPUL_ACCEPT_RISKS={RISKS}'"
+            options = f"--server-side=true --force-conflicts --set 'nodes.settings.SIMPUL_ACCEPT_RISKS={RISKS}'"
             namespace.run(with_image(f"{UPGRADE.strip()} {options}\n{ACTIVATE}", image))
         assert "replaced the script set" in namespace.run("kubectl logs -l part=voter --tail=-1")
         assert images_of_nodes(namespace) == {image}
