@@ -38,6 +38,8 @@ class AckMessage(msgspec.Struct, tag_field="op", tag="queue.ack", forbid_unknown
     """Receipt of the delivery."""
     result: msgspec.Raw | UnsetType = UNSET
     """Result of the job: any JSON. It is dropped if the message is not kept after its end."""
+    result_notes: msgspec.Raw | UnsetType = UNSET
+    """Notes of `result`, as `notes` in /queue/publish."""
 
 
 class PublishMessage(OutgoingMessage, tag_field="op", tag="queue.publish", kw_only=True):

@@ -31,6 +31,7 @@ _SHARED_KEYS = 6
 _NO_TTL_MS = 0
 _KEYS_OF_HOLD = 3
 """Number of keys of a lock that describe its holders. They are the first ones."""
+_PAYLOAD_FIELDS = ("data", "value", "notes", "result", "result_notes")
 
 Packed = tuple[str, bytes]
 """An operation as text (lua/atomic/apply.lua), and its payload."""
@@ -51,7 +52,7 @@ class Plan:
         self.keys: list[bytes] = []
         self.args: list[Any] = []
         # Checked before the operations themselves, because checking those takes time.
-        size_bytes = sum(len(bytes(_payload_of(operation))) for operation in request.operations)
+        size_bytes = sum(map(_payload_bytes, request.operations))
         if size_bytes > ATOMIC_BYTES_MAX:
             raise PayloadTooLarge(field="operations", size_bytes=size_bytes, limit_bytes=ATOMIC_BYTES_MAX)
 
@@ -99,9 +100,8 @@ class Plan:
         part = self._topic_part(at, operation.topic)
         named = receipt_format.parse(f"{at}.receipt", operation.receipt)
         self._require_unique(f"{at}.receipt", number, "message", operation.topic, named.id)
-        return f"ack {part} {named.delivery} {named.generation} {named.id}", checked_result(
-            f"{at}.result", operation.result
-        )
+        result = checked_result(f"{at}.result", operation.result, f"{at}.result_notes", operation.result_notes)
+        return f"ack {part} {named.delivery} {named.generation} {named.id}", result
 
     def _publish(self, at: str, number: int, operation: PublishMessage) -> Packed:
         part = self._topic_part(at, operation.topic)
@@ -116,7 +116,7 @@ class Plan:
         text = (
             f"{act} {delay_ms} {options.priority} {options.ttl_ms} {sizes} {options.key}{options.headers}{message_id}"
         )
-        return text, check_payload(f"{at}.data", operation.data)
+        return text, outgoing.payload_of(f"{at}.", operation)
 
     def _put(self, at: str, number: int, operation: PutValue) -> Packed:
         if_version = "" if operation.if_version is None else operation.if_version
@@ -186,9 +186,7 @@ def _payload_index(number: int) -> int:
     return 2 * number + 1
 
 
-def _payload_of(operation: GroupOperation) -> Raw | bytes:
-    if isinstance(operation, PublishMessage):
-        return operation.data
-    if isinstance(operation, AckMessage):
-        return operation.result if isinstance(operation.result, Raw) else b""
-    return operation.value if isinstance(operation, PutValue) else b""
+def _payload_bytes(operation: GroupOperation) -> int:
+    """The size of an operation's payload and notes."""
+    given = (getattr(operation, field, None) for field in _PAYLOAD_FIELDS)
+    return sum(len(part) for part in given if isinstance(part, Raw))

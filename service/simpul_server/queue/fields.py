@@ -103,6 +103,9 @@ REQUEST_TEXTS = {
     "id": "Id of the message. Without it, an id is generated. A message is not stored if its id is "
     "already in the topic, or was published within the topic's `dedup_ms`.",
     "key": "Ordering key. Messages with the same key are delivered one at a time, in order.",
+    "notes": "Any JSON for what the JSON of the value cannot say, such as its time zones. It is returned beside the "
+    "value, and counts towards the value's size.",
+    "describe_duplicates": "Whether the response describes, in `existing`, the message that has each duplicate's id.",
 }
 RESPONSE_TEXTS = {
     "topic": "Name of the topic.",
@@ -111,6 +114,7 @@ RESPONSE_TEXTS = {
     "purged": "Number of messages that were removed.",
     "headers": "Headers for the consumer: strings by name, next to the payload.",
     "key": REQUEST_TEXTS["key"],
+    "notes": "The notes that were sent with the value, byte for byte.",
 }
 """Meaning of a field in every request or response that has it, unless the field has its own description."""
 

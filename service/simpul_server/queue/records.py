@@ -4,11 +4,13 @@ import re
 from typing import Literal, NamedTuple
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
+from simpul_server.queue.notes import SEPARATOR, split_notes
 from simpul_server.queue.publishing.message import Message
 
 _ATTRIBUTES = re.compile(rb"(\d+)\t(\d) (\d+) (\d+) (\d+) ")
-_TAB = ord("\t")
+_TAB, _NOTES_SEPARATOR = ord("\t"), ord(SEPARATOR)
 """Searching bytes for an integer is faster than for a bytes object."""
 _DELIVERED = re.compile(rb"(\d+)\.(\d+)(?: |\t\d \d+ (\d+) )?([^\0]*)(?:\0[\d.]+)?(?:\0(.*))?", re.DOTALL)
 
@@ -16,19 +18,24 @@ _DELIVERED = re.compile(rb"(\d+)\.(\d+)(?: |\t\d \d+ (\d+) )?([^\0]*)(?:\0[\d.]+
 def message_of(record: bytes) -> Message:
     published_ms, separator, data = record.partition(b" ")
     if separator and _TAB not in published_ms:
-        return Message(int(published_ms) / 1000, msgspec.Raw(data))
+        if _NOTES_SEPARATOR not in data:
+            return Message(int(published_ms) / 1000, msgspec.Raw(data))
+        payload, notes = split_notes(data)
+        return Message(int(published_ms) / 1000, payload, notes=notes)
     found = _ATTRIBUTES.match(record)
     assert found, "a record that no script wrote"  # noqa: S101
     ms, priority, _, key_bytes, headers_bytes = (int(part) for part in found.groups())
     key_end = found.end() + key_bytes
     headers_end = key_end + headers_bytes
     key, headers = record[found.end() : key_end], record[key_end:headers_end]
+    payload, notes = split_notes(record[headers_end:])
     return Message(
         ms / 1000,
-        msgspec.Raw(record[headers_end:]),
+        payload,
         priority=priority,
         key=key.decode() if key else None,
         headers=msgspec.Raw(headers) if headers else None,
+        notes=notes,
     )
 
 
@@ -66,6 +73,11 @@ FinishedState = Literal["done", "cancelled", "expired", "dead"]
 """How a message ended. `dead`: it became a dead letter and moved to another topic."""
 RESULT_DROPPED = b"!"
 """Stored in place of a result for which there was no memory. It is not JSON, so no result is equal to it."""
+
+
+def result_of(stored: bytes) -> tuple[msgspec.Raw | UnsetType, msgspec.Raw | UnsetType]:
+    """The stored result of a job and its notes. Both are UNSET if there is no result, or if it was dropped."""
+    return (UNSET, UNSET) if stored in (b"", RESULT_DROPPED) else split_notes(stored)
 
 
 class Job(msgspec.Struct):

@@ -26,6 +26,8 @@ PAYLOAD_BYTES_MAX = {
     "data": limits.PAYLOAD_BYTES_MAX,
     "value": limits.PAYLOAD_BYTES_MAX,
     "result": limits.PAYLOAD_BYTES_MAX,
+    "notes": limits.PAYLOAD_BYTES_MAX,
+    "result_notes": limits.PAYLOAD_BYTES_MAX,
     "progress": limits.PROGRESS_BYTES_MAX,
     "metadata": limits.LOCK_METADATA_BYTES_MAX,
 }

@@ -22,7 +22,7 @@ from simpul_server.queue.admin.settings import is_subscription
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, KeepFinishedMs, Priority
 from simpul_server.queue.jobs.wind_down import wind_down_of
-from simpul_server.queue.records import RESULT_DROPPED, FinishedState, Job, last_delivery, message_of
+from simpul_server.queue.records import RESULT_DROPPED, FinishedState, Job, last_delivery, message_of, result_of
 from simpul_server.queue.steps.journal import Journal, decode_for_export
 from simpul_server.queue.steps.outcomes import is_child_id
 from simpul_server.queue.topics import Topic
@@ -94,6 +94,10 @@ class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=
     """Whether it is a member of a batch. It is imported without the batch."""
     follows_batch: bool = False
     """Whether it waits for a batch to end. It is imported as a dead letter."""
+    notes: msgspec.Raw | UnsetType = UNSET
+    """Notes of `data`."""
+    result_notes: msgspec.Raw | UnsetType = UNSET
+    """Notes of `result`."""
 
 
 class ExportRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -240,6 +244,7 @@ def _exported(topic: Topic, part: _StoredPart, stored: Record) -> ExportedMessag
             state = "ready"  # so that it is imported before the messages that wait for the wind-down's key
     headers = with_journal_header(None if message.headers is None else msgspec.json.decode(message.headers), journal)
     concurrent_waits = bool(journal and journal.concurrent_waits)
+    result, result_notes = result_of(stored.result)
     return ExportedMessage(
         id=stored.id,
         state=state,
@@ -263,9 +268,11 @@ def _exported(topic: Topic, part: _StoredPart, stored: Record) -> ExportedMessag
         journal=journal,
         ended=job.state,
         finished_ms=job.finished_ms,
-        result=UNSET if stored.result in (b"", RESULT_DROPPED) else msgspec.Raw(stored.result),
+        result=result,
         result_dropped=stored.result == RESULT_DROPPED,
         cancelling=job.is_cancelled,
         in_batch=job.batch is not None and not is_child_id(stored.id) and state not in ("dead", "finished"),
         follows_batch=bool(stored.follows_batch),
+        notes=message.notes,
+        result_notes=result_notes,
     )

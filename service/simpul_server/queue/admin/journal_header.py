@@ -19,7 +19,9 @@ _BEGINNING = '{"steps":['
 def with_journal_header(headers: dict[str, str] | None, journal: Journal | UnsetType) -> dict[str, str] | None:
     if journal is UNSET:
         return headers
-    steps = [replace(step, result=UNSET) for step in journal.steps if step.failed_attempts or step.children]
+    steps = [
+        replace(step, result=UNSET, notes=UNSET) for step in journal.steps if step.failed_attempts or step.children
+    ]
     looks_like_ours = (headers or {}).get(_HEADER, "").startswith(_BEGINNING)  # an import would trust it
     if not steps and not journal.cleanups and not looks_like_ours:
         return headers
@@ -39,4 +41,4 @@ def restore_from_header(prefix: str, headers: dict[str, str] | None, journal: Im
     by_name = {step.name: step for step in carried.steps}
     for position, step in enumerate(journal.steps):
         if step.name in by_name and not (step.failed_attempts or step.children):
-            journal.steps[position] = replace(by_name[step.name], result=step.result)
+            journal.steps[position] = replace(by_name[step.name], result=step.result, notes=step.notes)

@@ -82,6 +82,10 @@ class AckRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Milliseconds for which the next messages are hidden from others. Without it, the topic's setting applies."""
     wait_ms: WaitMs = 0
     request_id: RequestId | None = None
+    result_notes: msgspec.Raw | UnsetType = UNSET
+    """Notes of `result`, as `notes` in /queue/publish."""
+    results_notes: Annotated[list[msgspec.Raw], Meta(max_length=ACK_BATCH_MAX)] | UnsetType = UNSET
+    """The notes of each of `results`; null for none."""
 
 
 class Acked(msgspec.Struct):

@@ -9,7 +9,6 @@ from msgspec import UNSET, Meta, UnsetType
 from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
-from simpul_server.api.payload import check_payload
 from simpul_server.api.response_guarantees import PUBLISHED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
@@ -29,11 +28,13 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.jobs.find_batch import FIND_BATCH
 from simpul_server.queue.publishing import early_expiry, outgoing
+from simpul_server.queue.publishing.duplicates import ExistingMessage, describe_existing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.publishing.publish import check_ids
 from simpul_server.queue.refusals import refusal
 from simpul_server.runtime import system_calls
 from simpul_server.store.connection.congestion import CallPriority
+from simpul_server.store.scripts.multi_call_requests import Changes
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
@@ -69,6 +70,7 @@ class BatchRequest(msgspec.Struct, forbid_unknown_fields=True):
     same batch, or complete it if it is still open."""
     offset: Annotated[int, Meta(ge=0, le=TOPIC_LENGTH_MAX)] | UnsetType = UNSET
     """With `id`: how many `messages` the requests before this one had together. Without it: 0."""
+    describe_duplicates: bool | UnsetType = UNSET
 
 
 class BatchPublished(msgspec.Struct):
@@ -91,6 +93,8 @@ class BatchPublished(msgspec.Struct):
     name messages that do not exist. Given only then."""
     warning: str | UnsetType = UNSET
     """Given if a message expires before it is due."""
+    existing: list[ExistingMessage] | UnsetType = UNSET
+    """With `describe_duplicates`: the message that has the id of each of `duplicates`, if there are any."""
 
 
 @operation(
@@ -209,6 +213,11 @@ async def _publish(
     if check:
         new = (message for message, stored in zip(request.messages, reply.stored, strict=True) if stored == _STORED)
         response.warning = check.warning(new)
+    if request.describe_duplicates and duplicates:
+        payloads = {message_id: message.data for message_id, message in zip(ids, request.messages, strict=True)}
+        with Changes(are_made=True):
+            existing = await describe_existing(queues, topic, {taken: payloads[taken] for taken in duplicates})
+        response.existing = list(existing.values())
     return response
 
 
@@ -226,7 +235,7 @@ def _following(request: BatchRequest, name: str) -> list[OutgoingMessage]:
             raise FieldInvalid(field="then.id", reason="is the id of one of the messages, too")
     own = {header: text for header, text in (then.headers or {}).items() if header not in _COUNTS}
     then = msgspec.structs.replace(then, headers={**own, "batch": name})
-    check_payload("then.data", then.data)
+    outgoing.payload_of("then.", then)
     outgoing.options_of("then.", then)
     return [then]
 

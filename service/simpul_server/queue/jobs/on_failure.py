@@ -28,8 +28,8 @@ class OnFailureRequest(msgspec.Struct, forbid_unknown_fields=True):
     name: Name
     """Name of the cleanup, unique among those of its job."""
     message: OutgoingMessage
-    """The message to publish, with `data` and optionally `headers`, `priority`, `keep_finished_ms` and `key`. If the
-    job has an ordering key, the message gets that one."""
+    """The message to publish, with `data` and optionally `notes`, `headers`, `priority`, `keep_finished_ms` and `key`.
+    If the job has an ordering key, the message gets that one."""
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
 

@@ -32,7 +32,7 @@ class _TaskCall(msgspec.Struct):
 _decode_call = msgspec.json.Decoder(_TaskCall).decode
 
 
-def group_of(key: str, data: msgspec.Raw | str) -> str:
+def group_of(key: str, data: msgspec.Raw) -> str:
     """Return a message's coalescing group: a hash of its ordering key and, if it is a job, its task.
 
     A message can replace only a message of the same group.

@@ -35,6 +35,7 @@ class OutgoingMessage(msgspec.Struct, forbid_unknown_fields=True):
     deliver_at_ms: DeliverAtMs | UnsetType | None = UNSET
     coalesce: Coalesce | UnsetType | None = UNSET
     max_delay_ms: MaxDelayMs | UnsetType | None = UNSET
+    notes: msgspec.Raw | UnsetType = UNSET
 
 
 class Message(msgspec.Struct, omit_defaults=True):
@@ -50,3 +51,4 @@ class Message(msgspec.Struct, omit_defaults=True):
     """Ordering key."""
     headers: msgspec.Raw | None = None
     """Headers: strings by name, next to the payload."""
+    notes: msgspec.Raw | UnsetType = UNSET

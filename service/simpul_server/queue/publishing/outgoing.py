@@ -9,7 +9,8 @@ from msgspec import UNSET
 from simpul_server.api.names import encode_name
 from simpul_server.api.payload import check_payload
 from simpul_server.error_registry import FieldInvalid, PayloadTooLarge
-from simpul_server.limits import HEADERS_BYTES_MAX
+from simpul_server.limits import HEADERS_BYTES_MAX, PAYLOAD_BYTES_MAX
+from simpul_server.queue.notes import check_with_notes
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.runtime.time_slices import TimeSlice
 
@@ -47,7 +48,7 @@ def arguments(prefix: str, message: OutgoingMessage, message_id: str) -> dict[st
 
     Raises FieldInvalid or PayloadTooLarge, with `prefix` before the name of the field.
     """
-    payload = check_payload(prefix + "data", message.data)
+    payload = payload_of(prefix, message)
     options = options_of(prefix, message)
     packed = b"" if options is None else _pack([options])
     return {"id": message_id, "delay_ms": delay_of(prefix, message), "data": payload, "options": packed}
@@ -70,11 +71,18 @@ async def batch_arguments(
     for position, message in enumerate(messages):
         prefix = field_prefix.format(position)
         delay = b"%d" % delay_of(prefix, message) if message.delay_ms or message.deliver_at_ms else b"0"
-        batch += (ids[position].encode(), delay, check_payload(prefix + "data", message.data))
+        batch += (ids[position].encode(), delay, payload_of(prefix, message))
         options.append(make_options(prefix, message))
         if time_slice.is_over:
             await time_slice.yield_to_loop()
     return {"batch": pack_texts(batch), "options": _pack(options) if any(options) else b""}
+
+
+def payload_of(prefix: str, message: OutgoingMessage, limit_bytes: int = PAYLOAD_BYTES_MAX) -> bytes:
+    """Return the script argument `data`, which includes the notes. Raises FieldInvalid or PayloadTooLarge."""
+    if message.notes is UNSET:
+        return check_payload(prefix + "data", message.data, limit_bytes)
+    return check_with_notes(prefix + "data", message.data, prefix + "notes", message.notes, limit_bytes)
 
 
 def delay_of(prefix: str, message: OutgoingMessage) -> int:

@@ -10,6 +10,7 @@ from simpul_server.api.scope import Need
 from simpul_server.limits import NAME_BYTES_MAX, SCHEDULES_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, MissedTicks
+from simpul_server.queue.notes import split_notes
 from simpul_server.queue.schedules.schedule_spec import parse
 from simpul_server.store.scripts.script_call import Script
 
@@ -49,6 +50,7 @@ class Schedule(msgspec.Struct, omit_defaults=True):
     headers: msgspec.Raw | None = None
     coalesce: bool = False
     """Whether a tick replaces the undelivered message of an earlier tick."""
+    notes: msgspec.Raw | msgspec.UnsetType = msgspec.UNSET
 
 
 class SchedulePage(msgspec.Struct):
@@ -81,15 +83,17 @@ async def list_schedules(queues: QueueContext, request: ListSchedulesRequest) ->
 def listed(name: str, next_at: int, packed: bytes) -> Schedule:
     """A schedule in the form in which the API lists it. `packed` is the form in which scripts return it."""
     times, spec = parse(packed)
+    data, notes = split_notes(spec.data.encode())
     return Schedule(
         name=name,
         next_ms=next_at or None,
         missed=spec.missed,
-        data=msgspec.Raw(spec.data.encode()),
+        data=data,
         **msgspec.structs.asdict(times),
         priority=spec.priority,
         ttl_ms=spec.ttl_ms,
         key=spec.key,
         headers=msgspec.Raw(spec.headers.encode()) if spec.headers else None,
         coalesce=spec.coalesce,
+        notes=notes,
     )

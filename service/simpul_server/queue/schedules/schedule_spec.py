@@ -8,6 +8,7 @@ from simpul_server.api.names import encode_name
 from simpul_server.error_registry import FieldInvalid
 from simpul_server.limits import SCHEDULE_NAME_BYTES_MAX
 from simpul_server.queue.fields import MissedTicks
+from simpul_server.queue.notes import split_notes
 from simpul_server.queue.publishing.coalesce import group_of, with_group
 from simpul_server.queue.publishing.outgoing import PublishOptions
 from simpul_server.queue.schedules.schedule_times import Times
@@ -22,14 +23,20 @@ class Spec(msgspec.Struct, frozen=True, omit_defaults=True):
     key: str
     headers: str
     data: str
+    """The payload with its notes (see queue/notes.py)."""
     coalesce: bool = False
 
 
 _times_of = msgspec.json.Decoder(Times).decode
 _spec_of = msgspec.json.Decoder(Spec).decode
 _encode = msgspec.json.Encoder().encode
-_group_of = lru_cache(maxsize=1)(group_of)
-"""The missed ticks of a schedule are published together, and have the same group."""
+
+
+@lru_cache(maxsize=1)
+def _group_of(key: str, stored_data: str) -> str:
+    """The missed ticks of a schedule are published together, and have the same group."""
+    data, _ = split_notes(stored_data.encode())
+    return group_of(key, data)
 
 
 def parse(stored: bytes) -> tuple[Times, Spec]:
