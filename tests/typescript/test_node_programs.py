@@ -16,6 +16,7 @@ SUITES = [
     "generators.mjs",
     "intent-warnings.mjs",
     "topic-workers.mjs",
+    "large-integers.mjs",
 ]
 
 

@@ -1,0 +1,69 @@
+// Integers beyond 2^53, which Python and databases write. test_node_programs.py runs this with a real node.
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { test } from "node:test";
+
+import { client, internals, KEEP, range } from "./helpers.mjs";
+
+const ID = 1234567890123456123n;
+
+test("an integer is read as a BigInt exactly if a number cannot hold it, at every place in a text", () => {
+  const { parseJson } = internals("common/large-integers");
+  for (const [json, value] of [
+    ["9007199254740991", 9007199254740991],
+    ["9007199254740992", 9007199254740992n],
+    ["-9007199254740993", -9007199254740993n],
+    ["9".repeat(400), 10n ** 400n - 1n],
+    ["0.12345678901234567890", 0.12345678901234568],
+    ["12345678901234567890.5", 12345678901234567000],
+    ["12345678901234567890e-1", 1234567890123456800],
+    [`"${ID}"`, `${ID}`],
+    [String.raw`["\":${ID}\\",${ID}]`, [`":${ID}\\`, ID]],
+    [`[1763890000123456,${ID}]`, [1763890000123456, ID]],
+    [`{"__proto__":\n${ID}}`, Object.defineProperty({}, "__proto__", { value: ID, enumerable: true })],
+  ]) {
+    assert.deepEqual(parseJson(json), value);
+    for (const text of range(33).map((length) => "1".repeat(length))) {
+      assert.deepEqual(parseJson(`["${text}",${json}]`), [text, value]);
+    }
+  }
+});
+
+test("a large BigInt is stored with its digits, and a large number stays a number", async (t) => {
+  const { cache } = client(t).sp;
+  const [key, value] = [randomUUID(), { id: ID, negative: -ID, nanos: 1.7e18, next: 2 ** 53, text: `${ID}` }];
+  await cache.put(key, value);
+  assert.deepEqual(await cache.get(key), value);
+  assert.equal(internals("common/large-integers").stringifyJson([ID]), `[${ID}]`);
+});
+
+test("a small BigInt is refused, because it would come back as a number", async (t) => {
+  await assert.rejects(client(t).sp.cache.put(randomUUID(), { id: 5n }), /id: a bigint below 2\^53 has no form/);
+});
+
+test("a program's BigInt.prototype.toJSON applies to what it writes, and not to what it reads", async (t) => {
+  const { sp } = client(t);
+  const topic = sp.topic(randomUUID());
+  await topic.publish(ID);
+  BigInt.prototype.toJSON = function () {
+    return this.toString();
+  };
+  t.after(() => delete BigInt.prototype.toJSON);
+  await topic.publish(5n);
+  const messages = await new Promise((resolve) => topic.bulkWorker(resolve, { max: 2 }));
+  assert.deepEqual(
+    messages.map(({ data }) => data),
+    [ID, "5"],
+  );
+});
+
+test("a schedule and a signal keep a large integer", async (t) => {
+  const { sp } = client(t);
+  const tasks = sp.tasks(randomUUID(), KEEP);
+  await tasks.schedule("nightly", "run", [ID], { everyMs: 3_600_000 });
+  assert.deepEqual((await tasks.topic.schedules())[0].data.args, [ID]);
+  const topic = sp.topic(randomUUID());
+  const { id } = await topic.publish(null);
+  await sp.job(topic.name, id).signal("paid", ID);
+  assert.equal(await new Promise((resolve) => topic.worker((job) => job.waitFor("paid").then(resolve))), ID);
+});
