@@ -29,10 +29,6 @@ testAdvice("binary data", /pass JSON\.parse\(JSON\.stringify\(value\)\)/, async 
   return log;
 });
 
-testAdvice("a Date in a result", /use JSON\.parse\(JSON\.stringify\(value\)\)/, (t, isChanged) =>
-  logOfJob(t, () => (isChanged ? asJson(new Date()) : new Date())),
-);
-
 testAdvice("a nested getOrPut", /calls getOrPut with the same key, remove that call/, async (t, isChanged) => {
   const { sp, log } = client(t);
   const key = randomUUID();

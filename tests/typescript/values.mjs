@@ -1,5 +1,6 @@
 // What JSON does to values, and what users' text does to logs. test_package.py runs this with a real node.
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 
 import { client, durable, gate, range, until } from "./helpers.mjs";
@@ -8,42 +9,49 @@ class Money {
   cents = 5;
   format() {}
 }
+class Secret {
+  #text = "a";
+  reveal() {
+    return this.#text;
+  }
+}
 class Row {
   id = 1;
 }
 
-test("a result that JSON changes logs one warning that names the field", async (t) => {
-  const { sp, log } = client(t);
-  for (const [value, change] of [
-    [new Date(0), /the value is a Date, and becomes a string/],
-    [{ rows: range(3).map(() => ({ paidAt: new Date(0) })) }, /: rows\[0\]\.paidAt is a Date, and becomes a string\./],
-    [{ total: new Money() }, /total is an instance of Money, and loses its methods/],
-    [{ link: new URL("http://a") }, /link is an instance of URL, and becomes the result of its toJSON/],
-    [{ list: [1, undefined] }, /list\[1\] is undefined, and becomes null/],
-    [{ row: new Row(), absent: undefined, bare: Object.create(null), text: "a", nothing: null }, /^$/],
-  ]) {
-    for (const key of ["first", "second"]) await sp.cache.getOrPut(`${key} ${change}`, {}, () => value);
-    assert.match(log.warnings.pop() ?? "", change);
-    assert.deepEqual(log.warnings, []);
-  }
+for (const [args, change] of [
+  [[new Date(0)], /args\[0\] is a Date, and becomes a string/],
+  [[{ rows: [{ paidAt: new Date(0) }] }], /args\[0\]\.rows\[0\]\.paidAt is a Date/],
+  [[{ total: new Money() }], /total is an instance of Money, and loses its methods/],
+  [[new Secret()], /args\[0\] is an instance of Secret, and loses its methods/],
+  [[new URL("http://a")], /an instance of URL, and becomes the result of its toJSON/],
+  [[Buffer.from("a")], /binary data \(Buffer\)/],
+  [[undefined, 1], /args\[0\] is undefined, and becomes null/],
+  [[Array(1)], /args\[0\]\[0\] is undefined/],
+]) {
+  test(`an argument that JSON would change is refused before anything is sent: ${change}`, async (t) => {
+    const tasks = client(t).sp.tasks(randomUUID());
+    await assert.rejects(tasks.enqueue("run", args), change);
+    await assert.rejects(tasks.enqueueMany("run", [{ args: [] }, { args }]), change);
+    await assert.rejects(tasks.schedule("nightly", "run", args, { everyMs: 1000 }), change);
+    assert.throws(() => tasks.call("run", args), change);
+    assert.throws(() => tasks.call("run", [], { kwargs: { args } }), TypeError);
+    assert.equal((await tasks.topic.counts()).ready, 0);
+  });
+}
+
+test("rows without methods, undefined fields and omitted last arguments are accepted", (t) => {
+  const args = [{ row: new Row(), absent: undefined, bare: Object.create(null), nothing: null }, undefined];
+  assert.equal(client(t).sp.tasks("accepted").call("run", args).data.args.length, 1);
 });
 
-test("the results of steps and jobs, and the arguments of tasks, are checked for changes", async (t) => {
-  const { job, tasks, log } = await durable(t, async ({ step }) => {
-    for (const id of range(2)) await step(`load ${id}`, () => ({ createdAt: new Date(0) }));
-    await step("nothing", () => {});
-    return { doneAt: new Date(0) };
-  });
-  await job.result();
-  await (await tasks.enqueue("run", [1, { due: new Date(0) }])).result();
-  assert.deepEqual(
-    log.warnings.map((line) => /(.*) changes when it is stored as JSON: (\S+)/.exec(line).slice(1)),
-    [
-      ['The result of step "load 0" of run', "createdAt"],
-      ["The result of run", "doneAt"],
-      ["A call of run", "args[1].due"],
-    ],
-  );
+test("results with dates are stored as JSON, without a refusal or a warning", async (t) => {
+  const row = { at: new Date(0), total: new Money() };
+  const stored = { at: "1970-01-01T00:00:00.000Z", total: { cents: 5 } };
+  const { sp, job, log } = await durable(t, async ({ step }) => [await step("load", () => row), row]);
+  assert.deepEqual(await job.result(), [stored, stored]);
+  assert.deepEqual(await sp.cache.getOrPut(randomUUID(), {}, () => row), stored);
+  assert.deepEqual(log.warnings, []);
 });
 
 test("getOrPut returns undefined without storing it", async (t) => {

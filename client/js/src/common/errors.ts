@@ -7,7 +7,7 @@ import { checkOptions } from "./options";
 
 /** A node refused a request, no node responded, or a lock or a job ended badly. `code` says which. */
 export class SimpulError extends Error {
-  override readonly name: "SimpulError" | "StepFailed" | "JobFailed" = "SimpulError";
+  override readonly name: "SimpulError" | "StepFailed" | "JobFailed" | "IdTaken" = "SimpulError";
   /** The HTTP status of a refusal, otherwise 0. */
   readonly status: number;
   /** Whether to retry: "no", "later" (nothing was changed), or "same-id" (it may have been executed). */
@@ -74,6 +74,22 @@ export class JobFailed extends SimpulError {
   }
 }
 
+/** An enqueue has added nothing, and the job that has its `id` will not do the work of this call. */
+export class IdTaken extends SimpulError {
+  override readonly name = "IdTaken";
+
+  constructor(
+    readonly topic: string,
+    readonly id: string,
+    /** Whose the id is: "other_task", "cancelled", "expired", "dead", or "own_id" for the calling job's. */
+    readonly reason: string,
+    detail: string,
+    fields: SimpulError["fields"] = {},
+  ) {
+    super("id_taken", detail, "Give this job another id.", { topic, id, reason, ...fields });
+  }
+}
+
 /** Thrown by a worker's function to retry the message. Without `delayMs`, it waits as after any other error. */
 export class Retry extends Error {
   readonly delayMs: number | undefined;
@@ -118,7 +134,7 @@ function defineName(error: Error, value: string): void {
 }
 
 // A program may load two copies of this package. `instanceof` recognizes the errors of either.
-for (const [name, errorClass] of Object.entries({ SimpulError, StepFailed, JobFailed, Retry, Reject })) {
+for (const [name, errorClass] of Object.entries({ SimpulError, StepFailed, JobFailed, IdTaken, Retry, Reject })) {
   const brand = Symbol.for(`simpul.${name}`);
   Object.defineProperty(errorClass.prototype, brand, { value: true });
   Object.defineProperty(errorClass, Symbol.hasInstance, {

@@ -2,7 +2,9 @@
 
 import { inspect } from "node:util";
 
-/** Throws TypeError for an unknown option, such as `ttl` for `ttlMs`, and for an invalid duration. */
+import { checkFlag } from "./flags";
+
+/** Throws TypeError for an unknown option, such as `ttl` for `ttlMs`, an invalid duration and a misread flag. */
 export function checkOptions<Options extends object>(options: Options, known: readonly (keyof Options)[]): void {
   if (typeof options !== "object" || options === null) {
     throw new TypeError(`options: expected an object with any of ${known.join(", ")}, but got ${typeof options}`);
@@ -15,6 +17,7 @@ export function checkOptions<Options extends object>(options: Options, known: re
     if (name.endsWith("Ms") && value !== undefined && !(typeof value === "number" && value >= 0)) {
       throw new TypeError(`${name}: ${inspect(value)} is not a number of milliseconds, 0 or more`);
     }
+    if (value && value !== true) checkFlag(name, value);
   }
 }
 
