@@ -539,6 +539,36 @@ class TopicSubscribed(SimpulError):
     topic: str
 
 
+class TopicHasConsumers(SimpulError):
+    """Topic has consumers of its own."""
+
+    code = "topic_has_consumers"
+    status = 409
+    retry = "no"
+    topic: str
+
+
+class SubscriptionRequired(SimpulError):
+    """Topic delivers only to its subscriptions."""
+
+    code = "subscription_required"
+    status = 409
+    retry = "no"
+    topic: str
+
+
+class ExpiresBeforeDue(SimpulError):
+    """Message would expire before it is due."""
+
+    code = "expires_before_due"
+    status = 409
+    retry = "no"
+    topic: str
+    delay_ms: int
+    limit: int
+    lifetime_ms: int
+
+
 class SubscriptionUnknown(SimpulError):
     """Subscription not found."""
 
@@ -614,6 +644,15 @@ class TopicKeysWanted(SimpulError):
     status = 503
     retry = "later"
     topic: str
+
+
+class TagKeysWanted(SimpulError):
+    """The tags of a value keep changing."""
+
+    code = "tag_keys_wanted"
+    status = 503
+    retry = "later"
+    key: str
 
 
 class VersionMismatch(SimpulError):
@@ -1323,6 +1362,9 @@ BY_CODE: dict[str, type[SimpulError]] = {
     "topic_paused": TopicPaused,
     "topic_in_use": TopicInUse,
     "topic_subscribed": TopicSubscribed,
+    "topic_has_consumers": TopicHasConsumers,
+    "subscription_required": SubscriptionRequired,
+    "expires_before_due": ExpiresBeforeDue,
     "subscription_unknown": SubscriptionUnknown,
     "subscriptions_full": SubscriptionsFull,
     "topic_unknown": TopicUnknown,
@@ -1331,6 +1373,7 @@ BY_CODE: dict[str, type[SimpulError]] = {
     "schedules_full": SchedulesFull,
     "schedule_unknown": ScheduleUnknown,
     "topic_keys_wanted": TopicKeysWanted,
+    "tag_keys_wanted": TagKeysWanted,
     "version_mismatch": VersionMismatch,
     "key_absent": KeyAbsent,
     "value_not_integer": ValueNotInteger,

@@ -27,9 +27,13 @@ _ACTIONS = {
     "receipt_expired": "Discard the work of this delivery: the message goes to the next consumer. Ask for a longer "
     "`visibility`, or call extend() in time.",
     "schedules_full": "Remove one with unschedule(), or use another topic.",
+    "subscription_required": "Name the subscription to consume from, with topic(..., subscription=...) or "
+    "--subscription.",
     "subscription_unknown": "Create it with subscribe() of the topic, or check the names.",
     "subscriptions_full": "Remove one with unsubscribe(), or use another topic.",
     "topic_full": "Publish again later, consume faster, or raise its `max_length`.",
+    "topic_has_consumers": "Create a subscription for those consumers first, with subscribe(..., force=True), and "
+    "name it in them. Then subscribe again.",
     "topic_paused": "Publish again after the topic is resumed with resume().",
 }
 """The suggested action by error code, where the node's own suggestion refers to the HTTP API."""
