@@ -102,29 +102,22 @@ async def test_preferred_call_ends_first_only_with_its_signal(job: Parent, prefe
     assert response["step"]["name"] == winner
 
 
-async def test_eager_timeout_starts_at_the_next_suspension_and_keeps_its_end(job: Parent) -> None:
+@pytest.mark.parametrize("earlier", [sleep("first", HOUR_MS), wait("first"), wait("first", duration_ms=HOUR_MS)])
+@pytest.mark.parametrize("fields", [{}, {"eager_timeouts": False}, {"eager_timeouts": True}])
+async def test_timeout_starts_when_its_wait_is_stored_and_keeps_its_end(
+    job: Parent, earlier: Call, fields: Any
+) -> None:
     await job.start()
-    calls = wait("resolved"), wait("seen", duration_ms=5_000)
-    await suspend(job, *calls)
+    paid = wait("paid", duration_ms=5_000)
     for _ in range(2):
+        await job.send("suspend", **earlier, others=[paid], **fields)
+        assert not await job.resumes(2_000)
         await job.ask("/queue/kick", topic="t")
         assert await job.resumes()
-        await job.send("suspend", **calls[0], others=calls[1:], eager_timeouts=True)
-        assert not await job.resumes(2_000)
-    assert await job.resumes(1_000)
-    assert await suspend(job, *calls) == "seen timed_out"
-
-
-async def test_timeout_starts_when_the_calls_before_its_wait_have_ended(job: Parent) -> None:
-    await job.start()
-    calls = sleep("first", 5_000), wait("paid", duration_ms=1_000)
-    await suspend(job, *calls)
-    assert not await job.resumes(4_000)
-    assert await job.resumes(1_000)
-    assert [await suspend(job, *calls), await suspend(job, calls[1])] == ["first slept", "suspended"]
+    await job.send("suspend", **earlier, others=[paid], **fields)
     assert await job.resumes(1_000)
     assert await signal(job, "paid") == "late"
-    assert await suspend(job, calls[1]) == "paid timed_out"
+    assert await suspend(job, earlier, paid) == "paid timed_out"
 
 
 @pytest.mark.parametrize("padding", [0, 600])
