@@ -263,3 +263,19 @@ async def test_rerun_in_a_subscription_delivers_the_shared_payload_again(direct_
     )
     await rerun(direct_node, **queue)
     assert (await direct_node.ask("/queue/consume", **queue))["message"]["data"] == "payload"
+
+
+async def test_stored_ending_of_a_plain_step_survives_a_redrive_and_a_rerun_from_it_removes_it(
+    direct_node: DirectNode,
+) -> None:
+    """Clients store the failure to which a job has reacted as a nested step."""
+    delivery = await store(direct_node, await start(direct_node), "charge")
+    await direct_node.ask("/queue/step", **delivery, name="ship (failure 1)", result={"error": "E"}, nested=True)
+    await bury(direct_node, await store(direct_node, delivery, "notify"))
+
+    await direct_node.ask("/queue/redrive", topic="t")
+    await bury(direct_node, await deliver(direct_node))
+    assert await names_of(direct_node, "steps") == ["charge", "ship (failure 1)", "notify"]
+
+    assert (await rerun(direct_node, step="ship (failure 1)"))["reason"] is None
+    assert ((await find(direct_node))["state"], await names_of(direct_node, "steps")) == ("ready", ["charge"])
