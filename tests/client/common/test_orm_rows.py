@@ -12,6 +12,8 @@ import pytest
 from pydantic import BaseModel, PastDate, field_validator, model_validator
 from simpul import AsyncSimpul, Simpul, current_job
 from simpul.common.payload import decode, encode, orm_rows
+from simpul.common.payload.notes import ValueChanged
+from simpul.common.payload.values import pack, unpack
 from sqlalchemy import JSON, Float, StaticPool, String, inspect
 from sqlalchemy.orm import DeclarativeBase, Mapped, MappedAsDataclass, defer, mapped_column
 from sqlmodel import Field, Relationship, Session, SQLModel, create_engine
@@ -262,3 +264,46 @@ def test_only_models_that_can_hold_rows_are_searched() -> None:
 
     kinds = (Prices, Problem, Envelope, Page, Maker)
     assert [kind for kind in kinds if orm_rows.may_hold_rows(kind)] == [Envelope, Page, Maker]
+
+
+def unpacked(row: Product) -> Product:
+    packed = pack(row, Product, "row", "job")
+    return unpack(packed.json, Product, packed.notes, "row")
+
+
+def test_relationship_of_a_copy_raises_when_read_and_loads_in_a_session(session) -> None:
+    row = session.get(Product, 1)
+    assert pack(row, Product, "row", "job").change is None
+    copy = unpacked(unpacked(row))
+    with pytest.raises(ValueChanged, match=r"row\.maker was not stored"):
+        _ = copy.maker
+    assert session.merge(copy).maker.id == 1
+    copy.id = 2
+    session.add(copy)
+    session.commit()
+    assert copy.maker.id == 1
+
+
+def test_relationship_of_a_copy_can_be_assigned(session) -> None:
+    copy = unpacked(session.get(Product, 1))
+    copy.maker = Maker(id=7)
+    assert copy.maker.id == 7
+
+
+def test_loaded_relationship_is_a_change(session) -> None:
+    row = session.get(Product, 1)
+    assert row.maker is not None
+    assert "row.maker is a relationship" in str(pack(row, Product, "row", "job").change)
+
+
+def test_expired_column_of_a_copy_raises_in_place_of_showing_its_default(session) -> None:
+    row = session.get(Product, 1)
+    session.commit()
+    with pytest.raises(ValueChanged, match=r"row\.active was not stored"):
+        _ = unpacked(row).active
+
+
+def test_detached_mapped_dataclass_with_a_deferred_column_is_a_change(session) -> None:
+    row = session.get(Note, 1)
+    session.close()
+    assert "session.refresh" in str(pack(row, Note, "row").change)

@@ -6,11 +6,11 @@ import dataclasses
 import logging
 import sys
 from collections import deque
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Iterator
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from enum import EnumMeta
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 from types import UnionType
 from typing import Any, Literal, Union, get_args, get_origin
 from uuid import UUID
@@ -91,6 +91,39 @@ def unloaded_columns(row: Any) -> list[str]:
 def describe_unloaded(row: Any) -> str | None:
     names = unloaded_columns(row)
     return f"{type(row).__name__} has expired or unloaded columns ({', '.join(names)})" if names else None
+
+
+def unwritten_attributes(row: Any) -> list[str]:
+    """The columns and relationships of a SQLModel row that its JSON lacks, unless its copy has the same values."""
+    loaded, state = vars(row), row._sa_instance_state
+    relationships = row.__sqlmodel_relationships__
+    names = (*type(row).model_fields, *relationships)
+    unloaded = [name for name in names if name not in loaded and (state.has_identity or name in state.callables)]
+    related = [name for name in relationships if loaded.get(name) not in (None, [], set(), {})]
+    fields = type(row).model_fields
+    excluded = [
+        name for name in fields if fields[name].exclude and loaded.get(name) not in (None, fields[name].default)
+    ]
+    return unloaded + related + excluded
+
+
+def leave_unloaded(row: Any, names: Iterable[str], refuse: Callable[[str], None]) -> None:
+    """Makes these attributes of a copy call `refuse`, in place of showing a default or an empty relationship."""
+    state = row._sa_instance_state
+    if not state.transient:  # a validator has looked up the row in the database
+        return
+    for name in filter(row.__mapper__.attrs.__contains__, names):
+        vars(row).pop(name, None)
+        state.callables = {**dict(state.callables), name: partial(_load_in_session, name, refuse)}
+
+
+def _load_in_session(name: str, refuse: Callable[[str], None], state: Any, passive: Any) -> Any:
+    """A loader for one row, like those of `raiseload`. SQLAlchemy also calls it when the attribute is assigned."""
+    attributes = sys.modules["sqlalchemy.orm.attributes"]
+    if state.transient and passive == attributes.PASSIVE_OFF:
+        refuse(name)
+    load = state.manager[name].impl.callable_
+    return load(state, passive) if load else attributes.ATTR_EMPTY
 
 
 def warn_of_omissions(model: Any) -> None:
