@@ -1,4 +1,4 @@
-"""Each pair of decorators, in both orders: a function runs under all its decorators, or one warning says why not."""
+"""Each pair of decorators, in both orders: a function runs under all its decorators, or Simpul says why not."""
 
 import contextlib
 import functools
@@ -18,7 +18,8 @@ from tests.client.own_node import nodes, urls  # noqa: F401
 pytestmark = pytest.mark.slow
 HANDLERS = ("task", "worker", "fallback_task")
 HOOKS = ("before_publish", "around_job", "around_every_job")
-WRAPPERS = ("locked", "cached", "context_decorator", "wraps", "lru_cache", "singledispatch")
+OWN_WRAPPERS = ("locked", "cached")
+WRAPPERS = (*OWN_WRAPPERS, "context_decorator", "wraps", "lru_cache", "singledispatch")
 
 
 @pytest.fixture(autouse=True)
@@ -79,6 +80,10 @@ async def run_once(client, stack, function):
         await run_next_job(client)
 
 
+def allowed(pairs):
+    return [(outer, inner) for outer, inner in pairs if outer not in OWN_WRAPPERS or inner in WRAPPERS]
+
+
 def check_warnings(pairs, caplog, subtests):
     for outer, inner in pairs:
         with subtests.test(f"{outer} above {inner}"):
@@ -88,7 +93,7 @@ def check_warnings(pairs, caplog, subtests):
 
 
 async def test_only_a_decorator_that_workers_bypass_causes_a_warning(client, name, caplog, subtests):
-    pairs = list(permutations(HANDLERS + WRAPPERS, 2))
+    pairs = allowed(permutations(HANDLERS + WRAPPERS, 2))
     for pair in pairs:
         with subtests.test(str(pair)):
             module = module_with(client, name, pair)
@@ -100,7 +105,7 @@ async def test_only_a_decorator_that_workers_bypass_causes_a_warning(client, nam
 
 async def test_only_a_decorator_above_that_of_a_hook_causes_a_warning(sp, name, caplog, subtests, monkeypatch):
     monkeypatch.setattr(hooks, "_process_hooks", hooks.Hooks())
-    pairs = [*product(HOOKS, WRAPPERS), *product(WRAPPERS, HOOKS)]
+    pairs = allowed([*product(HOOKS, WRAPPERS), *product(WRAPPERS, HOOKS)])
     for pair in pairs:
         module_with(sp, name, pair)
     sp.topic(name()).worker(print)
@@ -108,12 +113,18 @@ async def test_only_a_decorator_above_that_of_a_hook_causes_a_warning(sp, name, 
     check_warnings(pairs, caplog, subtests)
 
 
-@pytest.mark.parametrize("outer", ["locked", "worker"])
+@pytest.mark.parametrize(("outer", "inner"), list(product(OWN_WRAPPERS, HANDLERS + HOOKS)))
+def test_own_wrapper_above_a_registering_decorator_is_refused(sp, name, outer, inner, monkeypatch):
+    monkeypatch.setattr(hooks, "_process_hooks", hooks.Hooks())
+    with pytest.raises(TypeError, match=f"Put @{inner} above @{outer}"):
+        module_with(sp, name, (outer, inner))
+
+
 @pytest.mark.parametrize("inner", ["contextmanager", "wraps", "context_decorator"])
-async def test_generator_that_another_decorator_hides_causes_one_warning(sp, name, caplog, outer, inner):
-    module = module_with(sp, name, (outer, inner), "yield calls.append(1)")
+async def test_generator_that_another_decorator_hides_from_locked_causes_one_warning(sp, name, caplog, inner):
+    module = module_with(sp, name, ("locked", inner), "yield calls.append(1)")
     for _ in range(2):
-        await run_once(sp, (outer, inner), module["function"])
+        module["function"](1)
     assert (module["calls"], ["has a yield" in text for text in caplog.messages]) == ([], [True])
 
 
@@ -125,13 +136,13 @@ def test_locked_function_may_consume_or_return_a_generator(sp, name, caplog):
 
 
 @pytest.mark.parametrize("inner", HANDLERS)
-async def test_locked_above_a_local_handler_warns_at_its_definition(client, name, caplog, inner):
-    @client.locked(name())
-    @decorators(client, name)[inner]
-    @functools.partial(for_client, client)
-    def handle(message): ...
+async def test_locked_above_a_local_handler_is_refused_at_its_definition(client, name, inner):
+    with pytest.raises(TypeError, match=f"Put @{inner} above @locked"):
 
-    assert [f"Put @{inner} above @locked" in text for text in caplog.messages] == [True]
+        @client.locked(name())
+        @decorators(client, name)[inner]
+        @functools.partial(for_client, client)
+        def handle(message): ...
 
 
 @pytest.mark.parametrize("handler", HANDLERS)

@@ -1,9 +1,8 @@
 """Values that a call reads otherwise than its caller meant: texts for false, NaN, infinity, and generator functions."""
 
 import asyncio
-import functools
 import math
-from collections.abc import AsyncIterator, Callable, Iterator
+from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
@@ -30,6 +29,7 @@ FLAGS: list[tuple[str, Callable[[Any, str, Any], object]]] = [
     ("shared", lambda sp, name, flag: sp.lock(name, shared=flag)),
     ("shared", lambda sp, name, flag: sp.locks(name, "other", shared=flag)),
     ("shared", lambda sp, name, flag: sp.locked(name, shared=flag)),
+    ("reentrant", lambda sp, name, flag: sp.lock(name, reentrant=flag)),
     ("evictable", lambda sp, name, flag: sp.put(name, 1, ttl=60, evictable=flag)),
     ("evictable", lambda sp, name, flag: sp.put_many({name: 1}, ttl=60, evictable=flag)),
     ("evictable", lambda sp, name, flag: sp.get_or_put(name, lambda: 1, ttl=60, evictable=flag)),
@@ -44,26 +44,29 @@ FLAGS: list[tuple[str, Callable[[Any, str, Any], object]]] = [
 
 
 @pytest.mark.parametrize(("flag", "use"), FLAGS)
-def test_flag_warns_once_and_only_of_a_text_for_false(sp, name, caplog, flag, use):
+def test_flag_refuses_only_a_text_for_false(sp, name, flag, use):
     for meant in (True, False, 2, "true", "1", "read"):
         use(sp, name(), meant)
-    assert caplog.messages == []
     for text in ("false", "0"):
-        use(sp, name(), text)
-    (warning,) = caplog.messages
-    assert warning.startswith(f"{flag}='false' counts as True, so ")
+        with pytest.raises(TypeError, match=f"^{flag}='{text}' would count as True, so "):
+            use(sp, name(), text)
 
 
-async def test_combined_reads_warn_of_a_text_for_false(asp, name, caplog):
-    await asyncio.gather(*(asp.get(name(), strong="false") for _ in range(5)))
-    assert caplog.text.count("strong='false' counts as True") == 1
+async def test_combined_reads_refuse_a_text_for_false(asp, name):
+    results = await asyncio.gather(*(asp.get(name(), strong="false") for _ in range(5)), return_exceptions=True)
+    assert [type(result) for result in results] == [TypeError] * 5
 
 
 @pytest.mark.parametrize("text", ["False", "0", " no", "OFF", b"false"])
-def test_lock_with_a_text_for_false_is_still_shared(sp, name, caplog, text):
-    with sp.lock(name(), shared=text) as held:
-        assert held.mode == "shared"
-    assert f"shared={text!r} counts as True" in caplog.text
+def test_lock_refuses_each_text_for_false(sp, name, text):
+    with pytest.raises(TypeError, match="would count as True"):
+        sp.lock(name(), shared=text)
+
+
+@pytest.mark.parametrize("period", ["", " ", "--wait", "$TODAY", "$(date +%F)", "`date`"])
+async def test_once_refuses_an_unset_or_unexpanded_variable(client, name, period):
+    with pytest.raises(ValueError, match="every later run would be skipped"):
+        client.lock(name(), once=period)
 
 
 @pytest.mark.parametrize(
@@ -126,18 +129,3 @@ def test_generator_function_as_on_skipped_warns(sp, name, caplog):
 
     assert with_message(sp, name()).redrive(on_skipped=report) == 0
     assert "on_skipped: report() has a yield" in caplog.text
-
-
-async def test_async_worker_that_only_returns_the_generator_of_its_decorated_function_warns(asp, name, caplog):
-    async def handle(_: object) -> AsyncIterator[None]:
-        yield
-
-    @functools.wraps(handle)
-    async def traced(message: object) -> object:
-        return handle(message)
-
-    topic = asp.topic(name())
-    topic.worker(traced)
-    await topic.publish(1)
-    await asp.run_workers(burst=True)
-    assert "handle() has a yield" in caplog.text

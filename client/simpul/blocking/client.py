@@ -17,7 +17,7 @@ from simpul.blocking.lock import Lock, Function, locked
 from simpul.blocking.task import Batch, Job, Task, batch, enqueue, fallback_task, task
 from simpul.blocking.topic import Topic
 from simpul.common.arguments.argument_names import explains_arguments
-from simpul.common.arguments.misread_flags import warn_of_text_for_false
+from simpul.common.arguments.misread_flags import refuse_text_for_false
 from simpul.common.arguments.require_list import NameOrNames, flattened
 
 from simpul.common.payload import Data
@@ -284,7 +284,7 @@ class Simpul(CacheClient):
         """
         target, call = self._topic_of(topic), call_by_name(task, args, kwargs)
         if run_hooks:
-            warn_of_text_for_false("run_hooks", run_hooks, "the before_publish hooks run")
+            refuse_text_for_false("run_hooks", run_hooks, "the before_publish hooks run")
             return enqueue(target, call, checked(options), None)
         published = target._publish(outgoing(target.name, call, **options))
         return Job(target, published.id, None, is_duplicate=published.duplicate)
@@ -370,9 +370,7 @@ class Simpul(CacheClient):
         """
         found, cursor = list[ListedTopic](), None
         while len(found) < max:
-            page = topic_admin.topics(
-                self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body
-            )
+            page = topic_admin.topics(self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body)
             found += page.topics
             if (cursor := page.cursor) is None:
                 break

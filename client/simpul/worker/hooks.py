@@ -8,7 +8,7 @@ from contextlib import AbstractAsyncContextManager, AbstractContextManager
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from simpul.common.arguments.decorator_order import registered_by
-from simpul.common.arguments.function_checks import finished
+from simpul.common.arguments.function_checks import finished, has_yield
 
 if TYPE_CHECKING:
     from simpul.steps.running_job import RunningJob
@@ -29,14 +29,14 @@ class Hooks:
 
     def add_before_publish(self, hook: Callable[..., Any]) -> None:
         _require_callable("before_publish", hook)
-        if inspect.iscoroutinefunction(hook) or _has_yield(hook):
+        if inspect.iscoroutinefunction(hook) or has_yield(hook):
             raise TypeError(f"before_publish: {hook!r} would never run. Use a plain function, without async or yield")
         if hook not in self._before_publish:
             self._before_publish.append(registered_by("before_publish", hook))
 
     def add_around_job(self, hook: Callable[..., Any]) -> None:
         _require_callable("around_job", hook)
-        if inspect.iscoroutinefunction(hook) or _has_yield(hook):
+        if inspect.iscoroutinefunction(hook) or has_yield(hook):
             raise TypeError(
                 f"around_job: {hook!r} does not return a context manager. Put @contextmanager or "
                 "@asynccontextmanager below @around_job, and yield where the job runs"
@@ -73,7 +73,3 @@ def around_every_job(hook: JobHook) -> JobHook:
 def _require_callable(decorator: str, hook: object) -> None:
     if not callable(hook):
         raise TypeError(f"{decorator}: {hook!r} is not a function")
-
-
-def _has_yield(hook: Callable[..., Any]) -> bool:
-    return inspect.isgeneratorfunction(hook) or inspect.isasyncgenfunction(hook)

@@ -329,10 +329,11 @@ def test_once_warns_when_a_stopped_command_exits_with_0(name):
 
 
 @pytest.mark.parametrize("period", ['"$UNSET"', "$UNSET", "'$(date +%F)'"])
-def test_once_warns_at_every_run_about_a_period_that_never_changes(name, period):
+def test_once_refuses_a_period_that_never_changes(name, period):
     line = f"{PROGRAM} lock {name()} --once {period} -- echo ran"
-    done = subprocess.run(["sh", "-c", f"{line} && {line}"], capture_output=True, text=True, check=True)
-    assert (done.stdout, done.stderr.count("every later run is skipped")) == ("ran\n", 2)
+    done = subprocess.run(["sh", "-c", line], capture_output=True, text=True, check=False)
+    assert (done.returncode, done.stdout) == (2, "")
+    assert "every later run would be skipped" in done.stderr
 
 
 def test_command_has_the_fencing_token_in_its_environment(name):

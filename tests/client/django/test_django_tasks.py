@@ -100,39 +100,6 @@ def test_task_with_a_cleanup_waits_if_it_is_removed_or_needs_other_arguments(
     assert output.split() == ["READY", "READY", "refund", "FAILED"]
 
 
-INCIDENT = """
-import asyncio
-from django_tasks import task
-from simpul import current_job
-
-@task
-async def incident():
-    try:
-        await asyncio.gather(current_job().await_signal("resolved"), current_job().await_signal("seen", timeout=0))
-    except TimeoutError:
-        return "escalated"
-"""
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("setting", "status"), [("true", "SUCCESSFUL"), ("false", "READY")])
-def test_option_eager_timeouts_starts_a_timeout_beside_an_earlier_wait(
-    urls: list[str], name: Callable[[], str], tmp_path: Path, setting: str, status: str
-) -> None:
-    program = f"""{SETUP}
-settings.TASKS["default"]["OPTIONS"]["eager_timeouts"] = {setting!r}
-from shop import incident
-
-result = incident.enqueue()
-with SimpulFixture(url, timeout={DEADLINE_S}) as simpul:
-    simpul.drain()
-print(incident.get_result(result.id).status)
-"""
-    (tmp_path / "shop.py").write_text(INCIDENT)
-    command = [sys.executable, "-c", program, urls[0], name()]
-    assert subprocess.check_output(command, cwd=tmp_path, text=True, timeout=START_MOST_S).strip() == status
-
-
 SHARED_POOL = """
 import functools
 shared_client = functools.cache(Redis.from_url)

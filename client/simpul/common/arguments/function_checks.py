@@ -100,19 +100,15 @@ def finished(function: Callable[..., Any], value: Value) -> Value:
     if inspect.iscoroutine(value):
         value.close()
         raise TypeError(f"{_name(function)} returned a coroutine, which nobody awaits: use AsyncSimpul")
-    warn_if_not_started(function, value)
-    return value
-
-
-def warn_if_not_started(function: Callable[..., Any], value: object) -> None:
-    """Warns if a call has only created the generator of a function with `yield`, as through a decorator."""
-    if issubclass(type(value), _LAZY_RESULTS) and _has_yield(innermost(function)):
+    # The call has only created the generator of a function with `yield`, as through a decorator.
+    if issubclass(type(value), _LAZY_RESULTS) and has_yield(innermost(function)):
         warn_once(_name(function), _HAS_YIELD, _name(function))
+    return value
 
 
 def warn_of_generator_callback(argument: str, callback: Callable[..., Any] | None) -> None:
     """Warns of a callback with `yield`, because nothing iterates its result."""
-    if callback is not None and any(map(_has_yield, _callables(callback))):
+    if callback is not None and any(map(has_yield, _callables(callback))):
         text = "%s: %s() has a yield, so its body never runs. Pass a function without yield."
         warn_once((argument, _name(callback)), text, argument, _name(callback))
 
@@ -158,12 +154,12 @@ def _is_async(function: Callable[..., Any]) -> bool:
     return any(map(inspect.iscoroutinefunction, _callables(function)))
 
 
-def _has_yield(function: Callable[..., Any]) -> bool:
+def has_yield(function: Callable[..., Any]) -> bool:
     return inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function)
 
 
 def _refuse_generator(function: Callable[..., Any]) -> None:
-    if any(map(_has_yield, _callables(function))):
+    if any(map(has_yield, _callables(function))):
         raise TypeError(f"{_name(function)} has a yield, so calling it does no work yet: return a list instead")
 
 

@@ -201,24 +201,10 @@ async def test_nack_in_a_bulk_call_has_the_delay_of_an_exception(rows, settings,
     assert left == [2]
 
 
-@pytest.mark.parametrize(
-    ("result", "warnings"),
-    [
-        pytest.param(lambda messages: messages[:1], 1, id="successful messages"),
-        pytest.param(lambda _: [], 1, id="no successful message"),
-        pytest.param(lambda messages: {message.id for message in messages}, 1, id="ids"),
-        pytest.param(lambda _: {"batchItemFailures": [{"itemIdentifier": "1"}]}, 1, id="Lambda"),
-        pytest.param(lambda _: [None, ValueError()], 1, id="gathered errors"),
-        pytest.param(lambda _: [None, None], 0, id="gathered procedures"),
-        pytest.param(len, 0, id="count"),
-        pytest.param(lambda _: "INSERT 0 2", 0, id="status"),
-    ],
-)
-async def test_returned_collection_is_ignored_with_one_warning(rows, client, result, warnings, caplog):
+async def test_returned_list_is_ignored(rows, client, caplog):
     rows.topic.publish_many(range(4))
-    await rows.handle_all(result, client, max=2)
-    assert (rows.sizes, rows.dead()) == ([2, 2], [])
-    assert caplog.text.count("which is ignored") == warnings
+    await rows.handle_all(lambda messages: messages[:1], client, max=2)
+    assert (rows.sizes, rows.dead(), caplog.messages) == ([2, 2], [], [])
 
 
 async def test_rerun_gets_the_data_as_published_after_the_failed_call_changed_it(rows):

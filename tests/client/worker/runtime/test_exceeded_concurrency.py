@@ -1,27 +1,30 @@
-"""The log says when a function's own `concurrency` does not limit it."""
+"""Workers refuse to start if a task's own `concurrency` would not limit it."""
 
 import pytest
+from simpul import AsyncSimpul
 
-from tests.client.worker.running import until, workers_of
+from tests.client.either_client import for_client
+from tests.client.worker.running import workers_of
 
 
-@pytest.mark.parametrize(
-    ("own", "of_topic", "warnings"), [(1, None, 1), (2, 3, 1), (None, None, 0), (4, None, 0), (1, 1, 0)]
-)
-async def test_task_concurrency_warns_only_if_explicit_and_exceeded(sp, name, caplog, *, own, of_topic, warnings):
-    topic = sp.topic(name(), concurrency=of_topic)
-    sp.task(topic, name="export", concurrency=own)(lambda: None)
-    sp.task(topic, name="mail", concurrency=4)(lambda: None)
+def declare_tasks(client, topic, own):
+    client.task(topic, name="export", concurrency=own)(for_client(client, lambda: None))
+    client.task(topic, name="mail", concurrency=4)(for_client(client, lambda: None))
+
+
+@pytest.mark.parametrize(("own", "of_topic", "at_once"), [(1, None, 4), (2, 3, 3)])
+async def test_workers_refuse_a_task_concurrency_that_would_be_exceeded(client, name, own, of_topic, at_once):
+    declare_tasks(client, client.topic(name(), concurrency=of_topic), own)
+    with pytest.raises(ValueError, match=f"export has concurrency={own}, but up to {at_once} of its jobs"):
+        if isinstance(client, AsyncSimpul):
+            await client.run_workers(burst=True)
+        else:
+            with client.running_workers():
+                pass
+
+
+@pytest.mark.parametrize(("own", "of_topic"), [(None, None), (4, None), (1, 1)])
+async def test_workers_start_if_no_task_concurrency_is_exceeded(sp, name, own, of_topic):
+    declare_tasks(sp, sp.topic(name(), concurrency=of_topic), own)
     async with workers_of(sp):
-        await until(lambda: caplog.text.count("a topic of its own") >= warnings, "the warning")
-    assert caplog.text.count("a topic of its own") == warnings
-    assert caplog.text.count(f"export has concurrency={own}") == warnings
-
-
-async def test_task_concurrency_warning_names_the_stored_topic_limit(sp, name, caplog):
-    topic = sp.topic(name())
-    topic.configure(concurrency=2)
-    sp.task(topic, name="export", concurrency=1)(lambda: None)
-    sp.task(topic, name="mail", concurrency=4)(lambda: None)
-    async with workers_of(sp):
-        await until(lambda: "concurrency=1, but up to 2 of its jobs" in caplog.text, "the warning")
+        pass
