@@ -193,9 +193,7 @@ def test_jobs_of_the_django_command_leave_the_span_around_it(shop: Shop, command
 @pytest.mark.parametrize(
     "call", ["in_block()", "sp.run_workers()", "asyncio.run(in_async_block())", "run_worker('shop')"]
 )
-def test_workers_that_run_until_stopped_leave_the_span_and_only_a_block_leaves_the_baggage(
-    shop: Shop, call: str
-) -> None:
+def test_long_running_workers_leave_the_span_and_only_a_block_leaves_the_baggage(shop: Shop, call: str) -> None:
     shop.enqueue("work", "returns")
     shop.enqueue("work", "returns")
     program = launch(shop, TASKS + COMMAND.format(call=call), "shop.py", ASYNC="yes" if "async" in call else "")
