@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 from simpul import Reject, Simpul, StepFailed, current_job
 
-from tests.console.helpers import HOUR_MS, open_page, ready_count, start
+from tests.console.helpers import HOUR_MS, confirm, open_page, ready_count, start
 from tests.console.locators import event
 from tests.harness.support import NodeProcess, wait_until
 
@@ -220,3 +220,28 @@ def test_job_page_shows_all_calls_that_a_job_awaits(page: Page, node: NodeProces
     open_page(page, "topics", "polls", "job", "poll")
     expect(page.locator(".history li > .state")).to_have_text(["published", "sleeping", *["waiting"] * 6])
     expect(page.get_by_text("signal “vote 5”. Its history shows all 7 calls that it awaits.")).to_be_visible()
+
+
+def test_job_page_names_a_misfit_only_until_the_job_is_suspended_again(page: Page, node: NodeProcess) -> None:
+    wait = {"name": "paid", "kind": "wait"}
+    node.ok("/queue/suspend", **start(node, "orders", "order"), **wait)
+    node.ok("/queue/kick", topic="orders")
+    node.ok("/queue/nack", **deliver(node, "orders"), count_attempt=False, delay_ms=HOUR_MS, error="unknown task ship")
+    open_page(page, "topics", "orders", "job", "order")
+    status = page.get_by_role("status").filter(has_text="It ")
+    expect(status).to_contain_text(re.compile("It is retried in .*unknown task ship"))
+
+    node.ok("/queue/kick", topic="orders")
+    node.ok("/queue/suspend", **deliver(node, "orders"), **wait)
+    page.reload()
+    expect(status).to_have_text("It waits for the signal “paid”.")
+
+
+def test_copy_of_a_message_has_its_notes_unless_the_payload_was_edited(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/publish", topic="meetings", id="meeting", data="09:00", notes={"zone": "Europe/Rome"})
+    open_page(page, "topics", "meetings", "job", "meeting")
+    for data in ('"09:00"', '"10:00"'):
+        confirm(page, "Publish a copy", JSON=data)
+
+    messages = node.ok("/queue/peek", topic="meetings")["messages"]
+    assert ["notes" in stored["message"] for stored in messages] == [True, True, False]

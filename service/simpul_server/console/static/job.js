@@ -22,14 +22,21 @@ const CALL_EVERY_MS = 30_000;
 const isRedrivable = (job) => listOf(job) === "dead" || isMovedLetter(job, job.state);
 const isRestartSkipped = (job) => ["parent_undone", "job_restarted"].includes(job.redrive_skip?.reason);
 
-function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, awaits, journal, message }, isRetried) {
+/** Sentences about the steps that a job is suspended in. After a nack, as of a misfit, it awaits its retry although steps may be open. */
+function suspensionOf({ journal, delivered_ms, now_ms }) {
+  const lastFailure = journal?.errors.at(-1);
+  return lastFailure?.at_ms >= delivered_ms ? "" : waitsOf(journal?.steps, now_ms);
+}
+
+function whereIs(job, isRetried) {
+  const { state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, awaits, message } = job;
   switch (state) {
     case "ready":
       return `It is ready${ahead ? `, behind ${plural(ahead, "message")}` : ""}.`;
     case "inflight":
       return `It has run for ${duration(now_ms - delivered_ms)}. ${cancelling ? "It is cancelled, and its worker has not stopped yet." : `Unless its worker responds, the delivery expires in ${duration(until_ms - now_ms)}.`}`;
     case "delayed":
-      return waitsOf(journal?.steps, now_ms) || `It is ${isRetried ? "retried" : "delayed: it can be delivered"} in ${duration(until_ms - now_ms)}.`;
+      return suspensionOf(job) || `It is ${isRetried ? "retried" : "delayed: it can be delivered"} in ${duration(until_ms - now_ms)}.`;
     case "waiting":
       if (awaits) return "It waits for a job of its family.";
       if (ahead == null || (message.headers?.batch && !message.headers["batch-total"])) return "It waits for its batch to end.";
@@ -44,8 +51,7 @@ function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancellin
 /** The error after which a job, or one of its steps, awaits its retry. */
 function pendingErrorOf(job) {
   if (job.state !== "delayed") return undefined;
-  const steps = job.journal?.steps;
-  return waitsOf(steps, job.now_ms) ? steps.filter(isOpen).map(errorOfStep).findLast(Boolean) : retryErrorOf(job);
+  return suspensionOf(job) ? job.journal.steps.filter(isOpen).map(errorOfStep).findLast(Boolean) : retryErrorOf(job);
 }
 
 function Status({ job }) {
@@ -55,7 +61,7 @@ function Status({ job }) {
   const isMoved = isMovedLetter(job, job.state);
   const isDead = job.state === "dead" || isMoved;
   const tone = isDead ? "problem" : needsAttention ? "notice" : "good";
-  const isRetried = error && !waitsOf(job.journal?.steps, job.now_ms);
+  const isRetried = error && !suspensionOf(job);
   const sentences = [
     isMoved && `It died in ${titleOf(sourceOf(job))}, and has moved to this dead-letter topic.`,
     whereIs(job, Boolean(error)),
@@ -109,7 +115,9 @@ function Actions({ about, job, onDone }) {
   const copy = async ({ data }) => {
     // A copy is no child and no cleanup.
     const headers = message.headers && Object.fromEntries(Object.entries(message.headers).filter(([name]) => !RELATIONS.test(name)));
-    const published = await post("/queue/publish", { topic: about.topic, data: parse(data), key: message.key, headers, priority: message.priority });
+    // Notes describe the payload, so they may be wrong for an edited one.
+    const notes = stringify(parse(data)) === stringify(message.data) ? message.notes : undefined;
+    const published = await post("/queue/publish", { topic: about.topic, data: parse(data), notes, key: message.key, headers, priority: message.priority });
     return html`Published as <${JobLink} topic=${about} id=${published.id} />.`;
   };
   return html`<div class="actions">
