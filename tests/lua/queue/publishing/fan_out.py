@@ -9,7 +9,8 @@ A, B = "topic\1a", "topic\1b"
 
 
 def subscribe(run: Runner, *names: str, topic: str = "topic", request_id: str = "") -> list[Reply]:
-    return [run.call("queue.subscribe", f"{topic}\1{name}", subscription=name, request_id=request_id) for name in names]
+    given: dict[str, Any] = {"request_id": request_id, "is_forced": 1}
+    return [run.call("queue.subscribe", f"{topic}\1{name}", subscription=name, **given) for name in names]
 
 
 def unsubscribe(run: Runner, name: str, is_forced: str = "", *, topic: str = "topic", request_id: str = "") -> Reply:
