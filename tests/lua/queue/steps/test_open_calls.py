@@ -1,6 +1,7 @@
 """A job that sends `others` waits for all its sleeps and waits at once."""
 
 from typing import Any
+from unittest.mock import ANY
 
 import pytest
 
@@ -160,7 +161,13 @@ async def test_losers_are_bounded_and_do_not_count_as_steps(job: Parent) -> None
 async def test_refused_calls_store_nothing(job: Parent, others: list[Call], code: str) -> None:
     await job.start()
     assert (await job.node.refusal("/queue/suspend", **job.delivery, **wait("a"), others=others)).code == code
-    assert await job.send("steps") == {"steps": [], "signals": [], "errors": [], "concurrent_waits": False}
+    assert await job.send("steps") == {
+        "steps": [],
+        "signals": [],
+        "errors": [],
+        "concurrent_waits": False,
+        "now_ms": ANY,
+    }
 
 
 async def test_worker_without_others_keeps_the_stored_calls_and_suspends_for_a_minute_at_most(job: Parent) -> None:

@@ -1,6 +1,7 @@
 """What a redrive does with the journal of a durable job, on each route by which a dead letter comes back."""
 
 from typing import Any
+from unittest.mock import ANY
 
 import pytest
 
@@ -56,7 +57,7 @@ async def test_job_whose_cleanup_was_released_is_skipped_until_it_is_restarted(
     assert await drain(direct_node) == [["a"]]
     assert await direct_node.ask("/queue/redrive", **request, restart=True) == {"redriven": 1, "left": 0}
     delivery = await deliver(direct_node, request.get("to", "t"))
-    empty = {"steps": [], "signals": [], "errors": [], "concurrent_waits": False}
+    empty = {"steps": [], "signals": [], "errors": [], "concurrent_waits": False, "now_ms": ANY}
     assert await direct_node.ask("/queue/steps", **delivery) == empty
     await hold(direct_node, delivery, "a")
     await bury(direct_node, delivery)

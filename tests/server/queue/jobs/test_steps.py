@@ -1,6 +1,7 @@
 """Steps, sleeps and signals of durable jobs, through the operations and the real scripts."""
 
 from typing import Any
+from unittest.mock import ANY
 
 import pytest
 
@@ -20,7 +21,7 @@ async def test_first_result_of_a_step_stays_and_a_stale_receipt_stores_nothing(d
     assert [step["name"] for step in journal["steps"]] == ["a b"]
     assert [(failed["attempt"], failed["error"]) for failed in journal["errors"]] == [(1, "boom")]
     await direct_node.ask("/queue/ack", **second)
-    empty = {"steps": [], "signals": [], "errors": [], "concurrent_waits": False}
+    empty = {"steps": [], "signals": [], "errors": [], "concurrent_waits": False, "now_ms": ANY}
     assert await direct_node.ask("/queue/steps", **await start(direct_node)) == empty
 
 
@@ -86,7 +87,8 @@ async def test_journal_survives_redrive_and_import(direct_node: DirectNode, rout
         await direct_node.ask("/queue/import", topic=topic, messages=page["messages"])
     await direct_node.ask("/queue/redrive", topic="grave" if route == "dead-letter topic" else topic)
     assert await direct_node.ask("/queue/steps", **await deliver(direct_node, topic)) == journal | {
-        "concurrent_waits": False
+        "concurrent_waits": False,
+        "now_ms": ANY,
     }
 
 

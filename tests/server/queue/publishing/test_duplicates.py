@@ -1,4 +1,4 @@
-"""With `describe_duplicates`, a publish says whether a taken id belongs to the same call, and how that job has ended."""
+"""With `describe_duplicates`, a publish says whether a taken id belongs to the same call, and that job's state."""
 
 from typing import Any
 
