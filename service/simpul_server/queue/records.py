@@ -24,7 +24,7 @@ def message_of(record: bytes) -> Message:
         return Message(int(published_ms) / 1000, payload, notes=notes)
     found = _ATTRIBUTES.match(record)
     assert found, "a record that no script wrote"  # noqa: S101
-    ms, priority, _, key_bytes, headers_bytes = (int(part) for part in found.groups())
+    ms, priority, _, key_bytes, headers_bytes = map(int, found.groups())
     key_end = found.end() + key_bytes
     headers_end = key_end + headers_bytes
     key, headers = record[found.end() : key_end], record[key_end:headers_end]
