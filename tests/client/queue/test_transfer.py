@@ -203,3 +203,16 @@ def test_bad_input_is_refused_with_its_line(sp: Simpul, name: Name) -> None:
     with pytest.raises(ValueError, match="line 4 is not UTF-8"):
         topic.import_from(io.BytesIO((HEAD + line()).encode("cp1252")))
     assert topic.peek() == []
+
+
+def test_export_file_carries_the_notes_of_messages_and_schedules(
+    sp: Simpul, name: Name, nodes: list[NodeProcess]
+) -> None:
+    old, new = sp.topic(name()), sp.topic(name())
+    nodes[0].ok("/queue/publish", topic=old.name, data=1, notes=["message"])
+    nodes[0].ok("/queue/schedule", topic=old.name, name="s", cron="0 3 1 1 *", data=1, notes=["schedule"])
+    new.import_from(io.BytesIO(exported(old)))
+
+    text = exported(new)
+    assert b'"notes":["message"]' in text.replace(b" ", b"")
+    assert b'"notes":["schedule"]' in text.replace(b" ", b"")

@@ -255,3 +255,16 @@ def test_a_group_is_bounded(node: NodeProcess, tag: str) -> None:
     over = apply(node, *[large] * 2, publish)
     assert (over.status, over.json["field"], over.json["limit_bytes"]) == (413, "operations", limits.ATOMIC_BYTES_MAX)
     assert node.get(f"/queue/{tag}").json["ready"] == limits.ATOMIC_OPERATIONS_MAX + 2
+
+
+def test_group_stores_notes_and_counts_them_towards_its_size(node: NodeProcess, tag: str) -> None:
+    node.ok("/queue/settings", topic=tag, keep_finished_ms=3_600_000)
+    job = delivery(node, tag)
+    ack = {"op": "queue.ack", "topic": tag, "receipt": job["receipt"], "result": 1, "result_notes": ["result"]}
+    publish = {"op": "queue.publish", "topic": tag, "data": 2, "notes": ["data"]}
+    large = publish | {"notes": "x" * (limits.ATOMIC_BYTES_MAX // 3)}
+
+    assert apply(node, large, large, large).json["code"] == "payload_too_large"
+    assert apply(node, ack, publish).status == 200
+    assert node.ok("/queue/find", topic=tag, id=job["id"])["result_notes"] == ["result"]
+    assert node.ok("/queue/consume", topic=tag)["message"]["notes"] == ["data"]
