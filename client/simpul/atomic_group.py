@@ -24,7 +24,6 @@ from simpul.common.arguments.require_list import require_list
 from simpul.common.payload import encode
 from simpul.common.seconds import Seconds, to_ms
 from simpul.lock.hold import Hold
-from simpul.queue.hints import log_publish_warning
 from simpul.queue.message import Delivered, Source
 from simpul.queue.publish_options import PublishOptions, outgoing, takes_publish_options
 from simpul.transport.call import Call, call
@@ -135,7 +134,5 @@ class Group:
     def _done(self, body: bytes) -> None:
         self.results = msgspec.json.decode(body, type=AtomicDone).results
         for operation, result in zip(self._operations, self.results, strict=False):
-            if isinstance(operation, PublishMessage) and isinstance(result, MessagePublished):
-                log_publish_warning(operation.topic, result.warning)
-                if result.duplicate:
-                    warn_of_own_id(operation.topic, result.id)
+            if isinstance(operation, PublishMessage) and isinstance(result, MessagePublished) and result.duplicate:
+                warn_of_own_id(operation.topic, result.id)

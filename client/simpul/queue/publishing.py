@@ -13,11 +13,17 @@ from typing import Any, Generic, NamedTuple, Protocol, TypeVar
 import msgspec
 
 from simpul import api_types
-from simpul.api_types import BODY_BYTES_MAX, PUBLISH_BATCH_MAX, OutgoingMessage, PublishedBatch, PublishRequest
+from simpul.api_types import (
+    BODY_BYTES_MAX,
+    PUBLISH_BATCH_MAX,
+    ExistingMessage,
+    OutgoingMessage,
+    PublishedBatch,
+    PublishRequest,
+)
 from simpul.common.payload import to_json
 from simpul.error import SimpulError
 from simpul.errors import BatchTooLarge, BodyTooLarge, ScopeMissing, TopicFull
-from simpul.queue.hints import log_publish_warning
 from simpul.transport.call import Call, Flow, Reply, call
 from simpul.transport.earlier_attempts import allow_for_published_part, error_of_resent_part
 from simpul.transport.request_id import new_request_id
@@ -49,14 +55,28 @@ class FamilyJob(NamedTuple):
     id: str
 
 
-class FinishedDuplicate(Published):
-    """The result for a duplicate of a message that has finished and is still kept.
+class Duplicate(Published):
+    """The result for a duplicate. This is a subclass, because programs unpack a Published as a tuple of three."""
 
-    This is a subclass rather than a field, because programs unpack a Published as a tuple of three.
-    """
+    existing: ExistingMessage | None = None
+    """Known if the request had a JobWithId."""
 
     def __repr__(self) -> str:
         return repr(Published(*self))
+
+
+class FinishedDuplicate(Duplicate):
+    """The result for a duplicate of a message that has finished and is still kept."""
+
+
+class JobWithId(OutgoingMessage):
+    """A job whose caller has chosen its id, and must learn which message has that id if it is taken."""
+
+
+def _duplicate(message_id: str, existing: ExistingMessage | None, *, is_dead: bool, is_finished: bool) -> Duplicate:
+    duplicate = (FinishedDuplicate if is_finished else Duplicate)(message_id, duplicate=True, dead=is_dead)
+    duplicate.existing = existing
+    return duplicate
 
 
 class Publishing(Protocol):
@@ -119,7 +139,7 @@ class Batcher(Generic[Waiting]):
             if isinstance(message.id, str) and message.id in ids:
                 later.append(self._waiting.popleft())
                 continue
-            size_bytes += len(message.data) + _MESSAGE_OVERHEAD_BYTES
+            size_bytes += len(message.data) + len(message.notes or b"") + _MESSAGE_OVERHEAD_BYTES
             if batch and size_bytes > _BATCH_BYTES_MAX:
                 break
             batch.append(self._waiting.popleft())
@@ -135,6 +155,8 @@ class Batcher(Generic[Waiting]):
             fields = msgspec.structs.asdict(batch[0].message)
         else:
             fields = {"messages": [item.message for item in batch]}
+        if JobWithId in [type(item.message) for item in batch]:
+            fields["describe_duplicates"] = True
         if job is not None:
             fields |= {"publisher_topic": job.topic, "publisher_id": job.id}
         if not self._is_id_unconfirmed:
@@ -146,19 +168,25 @@ class Batcher(Generic[Waiting]):
         self._is_id_unconfirmed = False
         if len(batch) == 1:
             single = _decode_one(body)
-            log_publish_warning(self._topic, single.warning)
             dead = [single.id] if single.dead else []
-            result_type = FinishedDuplicate if single.finished else Published
-            batch[0].stored(result_type(single.id, bool(single.duplicate), bool(dead)))
+            if single.duplicate:
+                is_finished = bool(single.finished)
+                batch[0].stored(_duplicate(single.id, single.existing, is_dead=bool(dead), is_finished=is_finished))
+            else:
+                batch[0].stored(Published(single.id, duplicate=False))
         else:
             response = _decode_batch(body)
-            log_publish_warning(self._topic, response.warning)
             duplicates = set(response.duplicates)
             dead = response.dead or []
             finished = set(response.finished or ())
-            for item, message_id in zip(batch, response.ids, strict=True):
-                result_type = FinishedDuplicate if message_id in finished else Published
-                item.stored(result_type(message_id, message_id in duplicates, message_id in dead))
+            existing = {message.id: message for message in response.existing or ()}
+            for item, name in zip(batch, response.ids, strict=True):
+                if name in duplicates:
+                    item.stored(
+                        _duplicate(name, existing.get(name), is_dead=name in dead, is_finished=name in finished)
+                    )
+                else:
+                    item.stored(Published(name, duplicate=False))
         if dead:
             _log.warning(
                 "Not published: %s has dead letters with the ids %s. Try those again with redrive(ids=...) "

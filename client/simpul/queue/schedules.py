@@ -16,6 +16,7 @@ from simpul.api_types import Scheduled, ScheduleRequest, Unscheduled, Unschedule
 from simpul.common.moment import moment
 from simpul.common.payload import encode
 from simpul.common.payload.unfit_items import raising_item, value_or_error
+from simpul.common.payload.values import notes_of
 from simpul.common.seconds import to_ms
 from simpul.common.warn_once import warn_once
 from simpul.errors import FieldInvalid, ScopeMissing
@@ -112,6 +113,7 @@ def request(
         topic=topic,
         name=name,
         data=msgspec.Raw(encode(data)),
+        notes=notes_of(data),
         cron=cron,
         every_ms=None if every is None else to_ms(every),
         time_zone=_zone_name(time_zone),

@@ -227,17 +227,6 @@ def test_converted_row_can_be_merged_into_a_session(session) -> None:
     assert not session.is_modified(merged)
 
 
-def test_expired_argument_is_sent_with_one_warning_that_says_refresh(sp, name, session, caplog) -> None:
-    @sp.task(name())
-    def ship(row: Product) -> None: ...
-
-    row = session.get(Product, 1)
-    for _ in range(2):
-        session.commit()
-        ship.enqueue(row)
-    assert ["session.refresh" in message for message in caplog.messages] == [True]
-
-
 def test_loaded_relationship_is_left_out_with_a_warning(session, caplog) -> None:
     row = session.get(Product, 1)
     assert row.maker is not None
@@ -251,7 +240,7 @@ def test_refusal_of_a_committed_argument_says_refresh(sp, name, session) -> None
 
     session.add(row := Product(price=PRICE))
     session.commit()
-    with pytest.raises(TypeError, match=r"row\.price would be lost: .*session\.refresh"):
+    with pytest.raises(TypeError, match=r"row: Product has expired .*price.*session\.refresh"):
         ship.enqueue(row)
 
 

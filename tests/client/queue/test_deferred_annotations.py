@@ -53,7 +53,7 @@ def test_a_task_resolves_annotations_that_are_defined_after_it(program: dict) ->
     assert program["ship"]._task.result_type is order
     with pytest.raises(TypeError, match="order: Expected `object`, got `int`"):
         program["ship"].call(7)
-    with pytest.raises(TypeError, match="notes would arrive as plain JSON"):
+    with pytest.raises(TypeError, match=r"notes\[0\] would arrive as dict instead of Order.*TYPE_CHECKING"):
         program["ship"].call(order(7), [order(8)])
     if sys.version_info >= (3, 14):
         restock, item = program["local_task"]()

@@ -1,4 +1,4 @@
-"""A task gets the arguments that its caller gave, or the caller gets an error or a warning."""
+"""A task gets the arguments that its caller gave, or the caller gets an error."""
 
 from __future__ import annotations
 
@@ -46,9 +46,13 @@ def upload():
     ("args", "kwargs", "problem"),
     [
         ([None, Login(password="x")], {}, r"logins\[0\]\.password is a secret"),
-        ([Site({"a": [Login(), Login(password="x")]})], {}, r"site\.logins\.a\[1\]\.password is a secret"),
-        ([None, Login(port=2222)], {}, r"logins\[0\]\.port would be lost.* alias"),
-        ([], {"days": [date(2031, 5, 1)]}, r"days would arrive as plain JSON.*Sequence\[Day\].*TYPE_CHECKING"),
+        ([Site({"a": [Login(), Login(password="x")]})], {}, r"site\.logins\['a'\]\[1\]\.password is a secret"),
+        ([None, Login(port=2222)], {}, r"logins\[0\]\.port would arrive with another value.* alias"),
+        (
+            [],
+            {"days": [date(2031, 5, 1)]},
+            r"days\[0\] would arrive as str instead of date.*Sequence\[Day\].*TYPE_CHECKING",
+        ),
     ],
 )
 def test_an_argument_that_would_arrive_changed_is_refused(upload, args, kwargs, problem) -> None:
@@ -57,7 +61,7 @@ def test_an_argument_that_would_arrive_changed_is_refused(upload, args, kwargs, 
 
 
 def test_revealed_or_deliberately_excluded_model_fields_are_accepted(upload) -> None:
-    upload.call(None, Login(port=22, cache=1, notes=(date(2031, 5, 1),)), own=OpenLogin(password="x"), days=("mon",))
+    upload.call(None, Login(port=22, cache=1, notes=(1, 2)), own=OpenLogin(password="x"), days=("mon",))
 
 
 @dataclass
@@ -87,7 +91,7 @@ class Picky(BaseModel):
 def task_for(annotation: Any) -> TaskFunction:
     def pay(value): ...
 
-    pay.__annotations__ = {"value": annotation, "return": annotation}
+    pay.__annotations__ = {"value": annotation}
     return TaskFunction(pay, "pay", None)
 
 
@@ -97,23 +101,18 @@ def task_for(annotation: Any) -> TaskFunction:
         (Payment, Refund(5, "hunter2"), " would arrive as Payment instead of Refund"),
         (Basket, Basket([Payment(1), Refund(5, "")]), ".payments[1] would arrive as Payment instead of Refund"),
         (Login, OpenLogin(password="hunter2"), " would arrive as Login instead of"),
-        (dict, {7: 1}, " has a key of type int that would arrive changed"),
         (dict[str, Any], {"day": date(2031, 5, 1)}, "['day'] would arrive as str instead of date"),
         (list, [b"hunter2"], "[0] would arrive as str instead of bytes"),
-        (object, (1, 2), " would arrive as list instead of tuple"),
         (object, Picky(id=1), " would arrive as dict instead of Picky"),
-        (set[Any], {date(2031, 5, 1)}, " would arrive with another value"),
     ],
 )
-def test_a_value_that_would_arrive_changed_is_sent_with_one_warning(annotation, value, change, caplog) -> None:
+def test_changed_argument_is_refused_without_quoting_it_except_in_a_job(annotation, value, change) -> None:
     task = task_for(annotation)
-    for _ in range(2):
-        assert task.call([value], {}).args[0] is value
-        assert task.encode_result(value)
-    argument, result = caplog.messages
-    assert argument.startswith(f"pay(): the argument value{change}")
-    assert result.startswith(f"pay(): the result{change}")
-    assert "hunter2" not in caplog.text
+    with pytest.raises(TypeError) as refused:
+        task.call([value], {})
+    assert str(refused.value).startswith(f"pay(): value{change}")
+    assert "hunter2" not in str(refused.value)
+    assert task.call([value], {}, is_in_job=True).args[0] is value
 
 
 @pytest.mark.parametrize(
@@ -126,9 +125,11 @@ def test_a_value_that_would_arrive_changed_is_sent_with_one_warning(annotation, 
         (tuple[int, ...], (1, 2)),
         (Login, Login(cache=1)),
         (Any, {"a": [1, None, 0.1]}),
+        (object, (1, (2, 3))),
+        (list[date], (date(2031, 5, 1),)),
+        (Payment, {"amount": 5}),
+        (date, "2031-05-01"),
     ],
 )
-def test_a_value_that_arrives_equal_gets_no_warning(annotation, value, caplog) -> None:
-    task_for(annotation).call([], {"value": value})
-    task_for(annotation).encode_result(value)
-    assert caplog.messages == []
+def test_equal_copy_and_plain_json_and_tuples_are_accepted(annotation, value) -> None:
+    assert task_for(annotation).call([], {"value": value}).kwargs["value"] is value

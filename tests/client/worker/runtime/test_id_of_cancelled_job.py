@@ -4,7 +4,7 @@ import threading
 from collections.abc import Callable
 
 import pytest
-from simpul import JobCancelled, Simpul, current_job
+from simpul import IdTaken, JobCancelled, Simpul, current_job
 
 from tests.harness.support import DEADLINE_S, wait_until
 
@@ -27,7 +27,8 @@ def test_cancelled_job_keeps_its_id_and_a_new_id_with_its_key_waits_for_it(
         try:
             wait_until(lambda: events, "the old job")
             assert old.cancel()
-            assert render.options(id="page-7", key="page-7").enqueue("same id").is_duplicate
+            with pytest.raises(IdTaken, match="cancelled"):
+                render.options(id="page-7", key="page-7").enqueue("same id")
             new = render.options(id="page-7-again", key="page-7").enqueue("new")
             assert not new.is_duplicate
             assert sp.topic(old.topic).status().waiting == 1

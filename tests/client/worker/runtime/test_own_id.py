@@ -1,9 +1,9 @@
-"""A job that enqueues its own id gets no successor, and a warning."""
+"""A job that publishes its own id gets no successor, and a warning. For `enqueue`, see test_taken_ids.py."""
 
 from collections.abc import Callable
 
 import pytest
-from simpul import AsyncSimpul, Simpul, current_job
+from simpul import Simpul, current_job
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
@@ -21,15 +21,13 @@ def publish_in_group(sp: Simpul) -> None:
 
 
 WAYS: dict[str, Callable[[Simpul], object]] = {
-    "enqueue": lambda sp: sp.enqueue(TOPIC, "poll", id="poll-7", delay=60),
-    "step": lambda sp: current_job().step("next", lambda: sp.enqueue(TOPIC, "poll", id="poll-7").id),
     "publish_many": lambda sp: sp.topic(TOPIC).publish_many([1, 2], ids=["other", "poll-7"], delay=60),
     "atomic": publish_in_group,
 }
 
 
 @pytest.mark.parametrize("way", WAYS)
-def test_job_that_enqueues_its_own_id_gets_a_warning(
+def test_job_that_publishes_its_own_id_gets_a_warning(
     sp: SimpulFixture, caplog: pytest.LogCaptureFixture, way: str
 ) -> None:
     @sp.task(TOPIC)
@@ -37,18 +35,6 @@ def test_job_that_enqueues_its_own_id_gets_a_warning(
         WAYS[way](sp)
 
     poll.options(id="poll-7").enqueue()
-    assert sp.drain() == 1
-    assert caplog.text.count(WARNING) == 1
-
-
-def test_async_job_that_enqueues_its_own_id_gets_a_warning(
-    sp: SimpulFixture, asp: AsyncSimpul, caplog: pytest.LogCaptureFixture
-) -> None:
-    @asp.task(TOPIC)
-    async def poll() -> None:
-        await poll.options(id="poll-7").enqueue()
-
-    sp.enqueue(TOPIC, "poll", id="poll-7")
     assert sp.drain() == 1
     assert caplog.text.count(WARNING) == 1
 

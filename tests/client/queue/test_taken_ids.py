@@ -1,0 +1,139 @@
+"""An enqueue under a taken id is a harmless repeat, or it raises IdTaken."""
+
+import asyncio
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from simpul import AsyncSimpul, IdTaken, Reject, Simpul, Task, current_job
+from simpul.testing import SimpulFixture
+
+from tests.client.worker import drained
+
+movable_url, sp, asp = drained.movable_url, drained.sp, drained.asp
+
+TOPIC, ID = "orders", "order-7"
+
+
+@pytest.fixture
+def invoice(sp: SimpulFixture) -> Task[..., Any]:
+    @sp.task(sp.topic(TOPIC, keep=3600))
+    def invoice(order: int) -> str:
+        if order < 0:
+            raise Reject("no such order")
+        return "invoice"
+
+    return invoice
+
+
+def in_batch(sp: Simpul, invoice: Task[..., Any], order: int) -> Any:
+    return sp.batch([invoice.call(1), invoice.options(id=ID).call(order)], then=invoice.call(2)).jobs[1]
+
+
+WAYS: dict[str, Callable[[Simpul, Task[..., Any], int], Any]] = {
+    "task": lambda _, invoice, order: invoice.options(id=ID).enqueue(order),
+    "name": lambda sp, _, order: sp.enqueue(TOPIC, "invoice", [order], id=ID),
+    "without hooks": lambda sp, _, order: sp.enqueue(TOPIC, "invoice", [order], id=ID, run_hooks=False),
+    "batch": in_batch,
+}
+
+
+def bring_into(state: str, sp: SimpulFixture, invoice: Task[..., Any]) -> int:
+    """Returns the argument of the job that has the id."""
+    order = -7 if state == "dead" else 7
+    job = invoice.options(id=ID, ttl=60).enqueue(order)
+    if state == "cancelled":
+        job.cancel()
+    elif state == "expired":
+        sp.advance(120)
+    if state != "ready":
+        sp.drain(retry=True)
+    assert job.status().state == state
+    return order
+
+
+@pytest.mark.parametrize("way", WAYS)
+@pytest.mark.parametrize("existing", ["ship", None])
+def test_id_of_another_task_or_a_plain_message_is_taken(sp: SimpulFixture, invoice, way: str, existing) -> None:
+    sp.topic(TOPIC).publish({"task": existing} if existing else 7, id=ID)
+    with pytest.raises(IdTaken, match=f"{ID} was not enqueued.*{existing or 'not a job'}") as taken:
+        WAYS[way](sp, invoice, 7)
+    error = taken.value
+    assert (error.id, error.topic, error.state, error.task) == (ID, TOPIC, "unfinished", existing)
+
+
+@pytest.mark.parametrize("way", ["task", "batch"])
+@pytest.mark.parametrize(
+    ("state", "is_same_call_taken", "is_other_call_taken"),
+    [
+        ("ready", False, False),
+        ("done", False, False),
+        ("dead", False, True),
+        ("expired", False, True),
+        ("cancelled", True, True),
+    ],
+)
+def test_state_of_the_existing_job_decides_whether_its_id_is_taken(
+    sp: SimpulFixture, invoice, *, way: str, state: str, is_same_call_taken: bool, is_other_call_taken: bool
+) -> None:
+    order = bring_into(state, sp, invoice)
+    for argument, is_taken in [(order, is_same_call_taken), (8, is_other_call_taken)]:
+        if is_taken:
+            with pytest.raises(IdTaken, match=state):
+                WAYS[way](sp, invoice, argument)
+        else:
+            assert WAYS[way](sp, invoice, argument).is_duplicate
+    assert sp.job(TOPIC, ID).status().state == state
+
+
+def test_replay_repeats_the_enqueue_of_a_job_that_it_has_cancelled(sp: SimpulFixture, invoice) -> None:
+    @sp.task(TOPIC)
+    def checkout() -> str:
+        invoice.options(id=ID, delay=600).enqueue(7).cancel()
+        current_job().sleep("pause", 60)
+        return "done"
+
+    job = checkout.enqueue()
+    sp.drain()
+    sp.advance(60)
+    sp.drain()
+    assert job.result(0) == "done"
+
+
+def test_job_that_enqueues_its_own_id_gets_id_taken(sp: SimpulFixture, asp: AsyncSimpul) -> None:
+    @asp.task(TOPIC)
+    async def poll() -> None:
+        await poll.options(id=ID, delay=60).enqueue()
+
+    sp.enqueue(TOPIC, "poll", id=ID)
+    with pytest.raises(IdTaken, match="the job that makes this call"):
+        sp.drain()
+
+
+async def test_concurrent_enqueues_in_one_request_get_their_own_outcomes(sp: SimpulFixture, asp: AsyncSimpul) -> None:
+    sp.enqueue(TOPIC, "invoice", id=ID)
+    sp.enqueue(TOPIC, "ship", id="order-8")
+    async with asp:
+        taken, repeated, new, published = await asyncio.gather(
+            *(asp.enqueue(TOPIC, "ship", id=name) for name in (ID, "order-8", "order-9")),
+            asp.topic(TOPIC).publish("plain", id=ID),
+            return_exceptions=True,
+        )
+    assert isinstance(taken, IdTaken)
+    assert (repeated.is_duplicate, new.is_duplicate, published) == (True, False, (ID, True, False))
+
+
+def test_batch_that_uses_an_id_for_two_tasks_raises_and_is_closed(sp: SimpulFixture, invoice) -> None:
+    @sp.task(TOPIC)
+    def ship() -> None: ...
+
+    with pytest.raises(IdTaken, match="The batch was stored without it"):
+        sp.batch([invoice.options(id=ID).call(7), ship.options(id=ID).call()], then=ship.call())
+    assert sp.drain() == 2
+
+
+def test_repeated_batch_with_a_cancelled_member_is_harmless(sp: SimpulFixture, invoice) -> None:
+    for _ in range(2):
+        batch = sp.batch([invoice.options(id=ID).call(7)], then=invoice.call(2), id="january")
+        batch.jobs[0].cancel()
+    assert batch.jobs[0].is_duplicate
