@@ -5,6 +5,7 @@ import { leaseNow, sleep } from "../common/clock";
 import { asSimpulError, SimpulError } from "../common/errors";
 import { hide } from "../common/hide";
 import { LockCalls } from "../common/lock-calls";
+import { RENEWAL_INTERVAL_MS_MAX } from "../transport/pool";
 import { CLEANUP_TIMEOUT_MS, type Timed, type Transport } from "../transport/transport";
 
 /** Fractions of a lease: when it is renewed, how long before its end the work is stopped, and the delay of a retry. */
@@ -215,8 +216,10 @@ export class Hold implements AcquiredLock {
     let requestedAt = leaseNow() - this.latencyMs;
     while (!signal.aborted) {
       // Jitter, so that locks that were acquired together are not all renewed at the same time.
-      const dueAt = this.expiresAt - this.ttlMs * (1 - RENEW_AFTER + Math.random() / 10);
-      const renewAt = Math.max(dueAt, requestedAt + this.ttlMs * RETRY_DELAY);
+      const jitter = Math.random() / 10;
+      const dueAt = this.expiresAt - this.ttlMs * (1 - RENEW_AFTER + jitter);
+      const latestAt = requestedAt + RENEWAL_INTERVAL_MS_MAX * (1 - jitter);
+      const renewAt = Math.min(Math.max(dueAt, requestedAt + this.ttlMs * RETRY_DELAY), latestAt);
       while (!signal.aborted && leaseNow() < renewAt) {
         await sleep(Math.min(renewAt - leaseNow(), CHECK_EVERY_MS), signal, false);
       }
