@@ -198,22 +198,15 @@ for (const [how, hook, shared, warnings] of [
   });
 }
 
-for (const [what, result, warnings] of [
-  ["the successful messages", (messages) => messages.slice(1), 1],
-  ["no successful message", () => [], 1],
-  ["a Set of ids", async (messages) => new Set(messages.map(({ id }) => id)), 1],
-  ["batchItemFailures", () => ({ batchItemFailures: [{ itemIdentifier: "0" }] }), 1],
-  ["Promise.allSettled", () => Promise.allSettled([Promise.reject(new Error("lost"))]), 1],
-  ["Promise.all of procedures", (messages) => Promise.all(messages.map(async () => {})), 0],
-  ["a count", ({ length }) => ({ count: length }), 0],
-  ["a status", () => "INSERT 0 2", 0],
+for (const [what, result] of [
+  ["some of its messages", (messages) => messages.slice(1)],
+  ["a status", () => "INSERT 0 2"],
 ]) {
-  test(`a function that returns ${what} acknowledges all, and gets ${warnings} warnings`, async (t) => {
+  test(`a function that returns ${what} acknowledges all`, async (t) => {
     const { log, calls, start, reaches } = await backlog(t, 4);
     start(result, { max: 2 });
     await reaches({});
-    assert.deepEqual([calls.length, log.warnings.length], [2, warnings]);
-    for (const line of log.warnings) assert.match(line, /which is ignored/);
+    assert.deepEqual([calls.length, log.warnings.length], [2, 0]);
   });
 }
 

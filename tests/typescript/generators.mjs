@@ -103,17 +103,32 @@ test("getOrPut caches nothing for a generator function, and still returns a cach
   assert.equal(await cache.getOrPut(key, {}, asynchronous), "computed");
 });
 
-test("withLock returns the generator of a generator function with one warning, which an arrow avoids", async (t) => {
-  const { sp, log } = client(t);
+for (const [title, wrapper] of [
+  ["a function", () => plain()],
+  ["an async function", async () => asynchronous()],
+]) {
+  test(`${title} that returns a generator is rejected at once, as a task and as a handler`, async (t) => {
+    const { sp } = client(t);
+    await assert.rejects(resultOf(sp, { run: wrapper }), /after 1 attempt.*returns a generator/);
+    for (const method of ["worker", "bulkWorker"]) {
+      const topic = sp.topic(randomUUID());
+      const { id } = await topic.publish(1, KEEP);
+      topic[method](wrapper);
+      await assert.rejects(sp.job(topic.name, id).result(), /after 1 attempt.*returns a generator/);
+    }
+  });
+}
+
+test("withLock refuses a generator function, and accepts an arrow that returns the generator", async (t) => {
+  const { sp } = client(t);
+  for (const work of GENERATOR_FUNCTIONS) {
+    await assert.rejects(sp.withLock(randomUUID(), work), /TypeError: The function of withLock is a generator/);
+  }
   assert.deepEqual([...(await sp.withLock(randomUUID(), () => plain()))], ["a"]);
-  assert.deepEqual(log.warnings, []);
-  for (const work of [plain, plain.bind(null)]) assert.deepEqual([...(await sp.withLock(randomUUID(), work))], ["a"]);
-  assert.equal(log.warnings.length, 1);
-  assert.match(log.warnings[0], /^The function of withLock is a generator function/);
 });
 
-test("beforePublish warns of a generator function", (t) => {
-  const { sp, log } = client(t);
-  sp.beforePublish(plain);
-  assert.match(log.warnings.join(), /^A beforePublish hook is a generator function/);
+test("a generator function is refused as a hook", (t) => {
+  const { sp } = client(t);
+  assert.throws(() => sp.beforePublish(plain), /A beforePublish hook is a generator function/);
+  assert.throws(() => sp.aroundJob(asynchronous), /An aroundJob hook is a generator function/);
 });

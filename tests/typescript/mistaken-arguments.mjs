@@ -26,17 +26,22 @@ async function topicWithMessage(t, options) {
   return { topic, log };
 }
 
-for (const value of [...MISREAD, ...MEANT]) {
-  const warnings = MISREAD.includes(value) ? [/^refresh: .* counts as true/, /^keepTtl: .* counts as true/] : [];
-  test(`refresh and keepTtl of ${inspect(value)} keep their effect, with ${warnings.length} warnings`, async (t) => {
-    const { sp, log } = client(t);
-    for (const key of [randomUUID(), randomUUID()]) {
-      await sp.cache.put(key, "old");
-      assert.equal(await sp.cache.getOrPut(key, { refresh: value }, () => "new"), value ? "new" : "old");
-      const putting = sp.cache.put(`${key}:missing`, 1, { keepTtl: value });
-      await (value ? assert.rejects(putting, { code: "key_absent" }) : putting);
-    }
-    assertWarnings(log, ...warnings);
+for (const value of MISREAD) {
+  test(`refresh and keepTtl of ${inspect(value)} are refused, and change nothing`, async (t) => {
+    const [{ cache }, key] = [client(t).sp, randomUUID()];
+    await assert.rejects(cache.getOrPut(key, { refresh: value }, assert.fail), /TypeError: refresh: .* count as true/);
+    await assert.rejects(cache.put(key, 1, { keepTtl: value, ttlMs: 60_000 }), /TypeError: keepTtl: .* count as true/);
+    assert.equal(await cache.get(key), undefined);
+  });
+}
+
+for (const value of MEANT) {
+  test(`refresh and keepTtl of ${inspect(value)} count as ${Boolean(value)}`, async (t) => {
+    const [{ cache }, key] = [client(t).sp, randomUUID()];
+    await cache.put(key, "old");
+    assert.equal(await cache.getOrPut(key, { refresh: value }, () => "new"), value ? "new" : "old");
+    const putting = cache.put(`${key}:missing`, 1, { keepTtl: value });
+    await (value ? assert.rejects(putting, { code: "key_absent" }) : putting);
   });
 }
 
@@ -53,12 +58,13 @@ for (const [title, flag, call] of [
   ["rateLimit", "failFast", (sp, key, flags) => sp.rateLimit(key, { limit: 1, perMs: 1000, ...flags })],
   ["runWorkers", "burst", runAndClose],
 ]) {
-  test(`${flag} of ${title} gets one warning, and only for a text that means false`, async (t) => {
-    const { sp, log } = client(t);
+  test(`${flag} of ${title} refuses only a text that means false`, async (t) => {
+    const { sp } = client(t);
     for (const value of [true, false, "true", "1", 2]) await call(sp, randomUUID(), { [flag]: value });
-    assertWarnings(log);
-    for (const value of ["False", "0"]) await call(sp, randomUUID(), { [flag]: value });
-    assertWarnings(log, new RegExp(`^${flag}: 'False' counts as true`));
+    for (const value of ["False", "0"]) {
+      const refusal = new RegExp(`TypeError: ${flag}: '${value}' would count as true`);
+      await assert.rejects(call(sp, randomUUID(), { [flag]: value }), refusal);
+    }
   });
 }
 
@@ -67,17 +73,55 @@ function runAndClose(sp, topic, options) {
   return Promise.all([sp.runWorkers(options), sp.close()]);
 }
 
-for (const place of ["task", "step"]) {
-  test(`countAttempt of a Retry in a ${place} gets a warning for a text that means false`, async (t) => {
-    const errors = [new Retry("busy", { countAttempt: "false", delayMs: 1 })];
-    const work = () => (errors.length > 0 ? Promise.reject(errors.pop()) : undefined);
-    const { job, log } = await durable(t, ({ retrying }) => (place === "step" ? retrying().step("a", work) : work()));
-    await job.result();
-    assert.match(log.warnings.join(), /countAttempt: 'false' counts as true/);
+test("Retry refuses a countAttempt whose text means false", () => {
+  assert.throws(() => new Retry("busy", { countAttempt: "false" }), /countAttempt: 'false' would count as true/);
+});
+
+for (const [title, call] of [
+  ["a delay in place of the options of enqueue", (tasks) => tasks.enqueue("run", [], 5000)],
+  ["a Date in place of the options of enqueue", (tasks) => tasks.enqueue("run", [], new Date())],
+  ["a second list of arguments", (tasks) => tasks.enqueue("run", [1], [])],
+  ["options after those of enqueue", (tasks) => tasks.enqueue("run", [], {}, { delayMs: 5000 })],
+  ["options after the jobs of enqueueMany", (tasks) => tasks.enqueueMany("run", [{ args: [] }], { delayMs: 5000 })],
+  ["options after the messages of publishMany", ({ topic }) => topic.publishMany([{ data: 1 }], { delayMs: 5000 })],
+  ["a Date in place of the options of publish", ({ topic }) => topic.publish(1, new Date())],
+  ["a signal in place of the options of publish", ({ topic }) => topic.publish(1, AbortSignal.abort())],
+]) {
+  test(`${title} is refused, and nothing is stored`, async (t) => {
+    const tasks = client(t).sp.tasks(randomUUID());
+    await assert.rejects(call(tasks), TypeError);
+    assert.equal((await tasks.topic.counts()).ready, 0);
   });
 }
 
-for (const options of [{ olderThanMs: 0 }, { ids: ["b"] }, { limit: null, signal: AbortSignal.abort() }, ["b"]]) {
+test("enqueue and publishMany accept what map passes to a callback", async (t) => {
+  const tasks = client(t).sp.tasks(randomUUID());
+  await Promise.all([[1], [2]].map(tasks.enqueue.bind(tasks, "run")));
+  await Promise.all([[{ data: 1 }]].map(tasks.topic.publishMany, tasks.topic));
+  assert.equal((await tasks.topic.counts()).ready, 3);
+});
+
+test("a state beside ids narrows a purge, and purges nothing without ids", async (t) => {
+  const { topic } = await topicWithMessage(t);
+  assert.equal(await topic.purge({ state: "dead", ids: ["a"] }), 0);
+  await assert.rejects(topic.purge({ state: "ready", ids: undefined }), TypeError);
+  assert.equal(await topic.purge({ state: "ready", ids: ["a"] }), 1);
+});
+
+test("redrive refuses a max below the number of its ids", async (t) => {
+  const { topic } = await topicWithMessage(t);
+  await assert.rejects(topic.redrive({ ids: ["a", "b"], max: 1 }), /max is below the number of ids/);
+});
+
+for (const options of [
+  { olderThanMs: 0 },
+  { ids: ["b"] },
+  { limit: null, signal: AbortSignal.abort() },
+  ["b"],
+  60_000,
+  new Date(0),
+  "dead",
+]) {
   test(`purge refuses the second argument ${JSON.stringify(options)} and removes nothing`, async (t) => {
     const { topic } = await topicWithMessage(t);
     await assert.rejects(topic.purge("ready", options), /TypeError: purge takes one argument.*Nothing was removed/);
@@ -101,19 +145,11 @@ test("purge accepts a signal, undefined options and the arguments of map without
   }
 });
 
-test("purge ignores an age, a date or a second state with one warning", async (t) => {
-  for (const second of [60_000, new Date(), "dead"]) {
-    const { topic, log } = await topicWithMessage(t);
-    assert.deepEqual([await topic.purge("ready", second), await topic.purge("ready", second)], [1, 0]);
-    assertWarnings(log, /^purge ignores.*=> topic\.purge/);
-  }
-});
-
-test("kick and redrive ignore options after the ids with a warning", async (t) => {
-  const { topic, log } = await topicWithMessage(t, { delayMs: 600_000 });
-  assert.equal(await topic.kick(["a"], { delayMs: 5000 }), 1);
-  assert.equal((await topic.redrive([], { restart: true })).redriven, 0);
-  assertWarnings(log, /^kick ignores.*=> topic\.kick\(ids\)/, /^redrive ignores.*=> topic\.redrive\(ids\)/);
+test("kick and redrive refuse options after the ids", async (t) => {
+  const { topic } = await topicWithMessage(t, { delayMs: 600_000 });
+  await assert.rejects(topic.kick(["a"], { delayMs: 5000 }), /TypeError: kick takes no second argument/);
+  await assert.rejects(topic.redrive(["a"], { restart: true }), /TypeError: redrive takes no second argument/);
+  assert.equal((await topic.counts()).delayed, 1);
 });
 
 test("kick and redrive accept a callback's index without a warning", async (t) => {
@@ -122,18 +158,17 @@ test("kick and redrive accept a callback's index without a warning", async (t) =
   assertWarnings(log);
 });
 
-test("getOrPut ignores options after its function with a warning", async (t) => {
-  const { sp, log } = client(t);
-  await sp.cache.put("late options", "old");
-  assert.equal(await sp.cache.getOrPut("late options", {}, assert.fail, { refresh: true }), "old");
-  assertWarnings(log, /^getOrPut ignores.*=> cache\.getOrPut/);
+test("getOrPut refuses options after its function", async (t) => {
+  await assert.rejects(
+    client(t).sp.cache.getOrPut(randomUUID(), {}, () => 1, { refresh: true }),
+    TypeError,
+  );
 });
 
-test("stream warns of a listener and of a signal in place of its options", (t) => {
-  const { sp, log } = client(t);
-  const { signal } = new AbortController();
-  for (const options of [undefined, { signal }, assert.fail, signal, signal]) sp.job("a", "j").stream(options);
-  assertWarnings(log, /^stream calls no listener/, /^stream ignores a signal/);
+test("stream refuses a listener and a signal in place of its options", (t) => {
+  const job = client(t).sp.job("a", "j");
+  for (const options of [assert.fail, new AbortController().signal])
+    assert.throws(() => job.stream(options), TypeError);
 });
 
 function sendText(listener, second) {

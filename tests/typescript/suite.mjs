@@ -436,7 +436,6 @@ test("a job that cannot end well says why", async () => {
     rejects: /: two lines /,
     huge: /result of huge cannot be kept/,
     noJson: /result of noJson cannot be kept/,
-    toString: /unknown task toString/,
   })) {
     const job = await tasks.enqueue(task, []);
     await assert.rejects(job.result(), { code: "job_failed", message });

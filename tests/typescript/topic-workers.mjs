@@ -1,4 +1,4 @@
-// The warning about two workers of one topic that have different tasks. test_node_programs.py runs this with a real node.
+// The refusal of two workers of one topic that have different tasks. test_node_programs.py runs this with a real node.
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
@@ -7,12 +7,10 @@ import { client, KEEP, range } from "./helpers.mjs";
 
 const [resize, mail] = [() => "resized", () => "mailed"];
 
-/** Starts one worker for each object, as separate modules would, and returns the warnings so far. */
-function warningsOf(t, ...objects) {
-  const { sp, log } = client(t);
+/** Starts one worker for each object, as separate modules would. */
+function start(sp, ...objects) {
   const topic = randomUUID();
   for (const functions of objects) sp.tasks(topic).worker(functions);
-  return log.warnings;
 }
 
 class Images {
@@ -24,12 +22,12 @@ for (const [title, objects, unshared] of [
   ["an additional task", [{ resize }, { resize, mail }], "mail"],
   ["a missing task", [{ resize, mail }, { resize }], "mail"],
   ["a class instance", [new Images(), { mail }], "mail, resize"],
-  ["a third worker", [{}, { resize }, { mail }, { mail }], "mail, resize"],
+  ["a third worker", [{}, { resize }, { mail }], "mail, resize"],
 ]) {
-  test(`a further worker of a topic warns at once, and only once: ${title}`, (t) => {
-    const warnings = warningsOf(t, ...objects);
-    assert.equal(warnings.length, 1);
-    assert.match(warnings[0], new RegExp(`only one has ${unshared}\\. .*one worker all tasks, or each its own topic`));
+  test(`a further worker of a topic throws before it starts: ${title}`, (t) => {
+    const { sp } = client(t);
+    assert.throws(() => start(sp, ...objects), new RegExp(`only one has ${unshared}\\. .*one worker all tasks`));
+    assert.equal(sp.context.workers.size, objects.length - 1);
   });
 }
 
@@ -40,12 +38,13 @@ for (const [title, other] of [
   ["a Proxy that refuses to list", new Proxy({}, { ...anyTask, ownKeys: assert.fail })],
   ["an object that is filled later", {}],
 ]) {
-  test(`a further worker of a topic does not warn: ${title}`, (t) => {
-    assert.deepEqual([...warningsOf(t, { resize, mail }, other), ...warningsOf(t, other, { resize, mail })], []);
+  test(`a further worker of a topic starts: ${title}`, (t) => {
+    start(client(t).sp, { resize, mail }, other);
+    start(client(t).sp, other, { resize, mail });
   });
 }
 
-test("a worker that is stopped or still stopping causes no warning", async (t) => {
+test("a worker that is stopped or still stopping can be replaced", async (t) => {
   const { sp, log } = client(t);
   const tasks = sp.tasks(randomUUID());
   await tasks.worker({ resize }).stop();
@@ -57,7 +56,7 @@ test("a worker that is stopped or still stopping causes no warning", async (t) =
 
 test("the comparison calls no getter", (t) => {
   const get = t.mock.fn(() => resize);
-  assert.deepEqual(warningsOf(t, { resize }, Object.defineProperty({}, "resize", { get })), []);
+  start(client(t).sp, { resize }, Object.defineProperty({}, "resize", { get }));
   assert.equal(get.mock.callCount(), 0);
 });
 

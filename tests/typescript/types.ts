@@ -9,6 +9,7 @@ import {
   Retry,
   type Simpul,
   type StreamItem,
+  type Transformer,
   type WithReceipt,
 } from "simpul";
 
@@ -70,9 +71,35 @@ export async function job(sp: Simpul) {
   same<typeof untyped.name, "approved" | "rejected">(true);
   const typed = await waitForAny<{ approved: { by: string }; rejected: string }>(["approved", "rejected"]);
   const who: string = typed.name === "approved" ? typed.data.by : typed.data;
+  // @ts-expect-error: a step returns a Date as a string
   const date: Date = await step(who, () => new Date());
-  const row: Row | undefined = await sp.cache.getOrPut("row", {}, async (): Promise<Row | undefined> => undefined);
+  const found = await step("find", () => [{ at: date }].find(Boolean));
+  same<typeof found, { at: string } | undefined>(true);
+  const retried = await currentJob()
+    .retrying()
+    .step("retried", () => date);
+  same<typeof retried, string>(true);
+  const transformed = await currentJob<"transformer">().step("kept", () => date);
+  same<typeof transformed, Date>(true);
+  const row: Jsonified<Row> | undefined = await sp.cache.getOrPut(
+    "row",
+    {},
+    async (): Promise<Row | undefined> => undefined,
+  );
   return [date, row];
+}
+
+export async function resultsHaveTheirStoredType(sp: Simpul, transformer: Transformer) {
+  type Reports = { build(): Promise<{ at: Date; id: bigint }>; clear(): Promise<void> };
+  const plain = sp.tasks<Reports>("plain");
+  const result = await (await plain.enqueue("build", [])).result();
+  same<typeof result, { at: string; id: bigint }>(true);
+  const ofChild = await currentJob().child("build", plain.call("build", []));
+  same<typeof ofChild, typeof result>(true);
+  const nothing: Promise<void> = (await plain.enqueue("clear", [])).result();
+  const kept = await (await sp.tasks<Reports>("kept", { transformer }).enqueue("build", [])).result();
+  same<typeof kept, { at: Date; id: bigint }>(true);
+  return nothing;
 }
 
 export class CardDeclined extends Reject {

@@ -50,6 +50,15 @@ test("the relay publishes with the options and headers of the caller", async (t)
   assert.equal(Math.round((until_ms - now_ms) / DAY_MS), 2); // the delay counts from `enqueue`
 });
 
+test("the relay publishes the notes and the large integers of a row unchanged", async (t) => {
+  const { outbox, commit, found } = await shop(t);
+  const job = await commit(2n ** 63n + 1n);
+  await sql(`UPDATE simpul_outbox SET job = left(job, -1) || ',"notes":{"zones":["Europe/Rome"]}}'`);
+  await outbox.flush();
+  const { data, notes } = (await found(job)).message;
+  assert.deepEqual([data.args, notes], [[2n ** 63n + 1n], { zones: ["Europe/Rome"] }]);
+});
+
 test("jobs of one transaction keep their order, also under a frozen clock", async (t) => {
   const { ran, commitAll, workUntilEmpty } = await shop(t);
   const frozen = Date.now();
@@ -381,11 +390,10 @@ test("rows of a backlog share lookups, and a new row needs none and does not wai
   assert.equal(lookups.filter((id) => id !== added.id).length, 10 + 2); // the first batch, and the jobs that are not pending
 });
 
-test("a job that commits its own id gets a warning", async (t) => {
-  const { log, commit, work } = await shop(t);
-  work({ note: async () => void (await commit(2, { id: "poll-7" })) });
-  await (await commit(1, { id: "poll-7" })).result();
-  assert.equal(count(log.warnings, "enqueued its own id"), 1);
+test("a job that commits its own id gets IdTaken", async (t) => {
+  const { commit, work } = await shop(t);
+  work({ note: () => commit(2, { id: "poll-7" }).catch(({ name, reason }) => [name, reason]) });
+  assert.deepEqual(await (await commit(1, { id: "poll-7" })).result(), ["IdTaken", "own_id"]);
 });
 
 test("a burst waits until the relay has checked its rows, except those of a paused topic", async (t) => {

@@ -105,14 +105,11 @@ def test_worker_exits_with_0_if_the_collector_refuses_the_last_spans(
 
 
 @pytest.mark.release
-@pytest.mark.parametrize(("context", "joins_request"), [("root", False), ("active", True)])
-def test_polls_join_the_span_around_a_worker_unless_it_is_created_in_the_root_context(
-    instrumented: Programs, collector: Collector, context, joins_request
-) -> None:
+def test_polls_do_not_join_the_span_in_which_a_worker_is_created(instrumented: Programs, collector: Collector) -> None:
     instrumented.enqueue("returns")
     command = "node", "--require", REGISTER, "launched/in-request.mjs"
-    assert instrumented.start(*command, CONTEXT=context, **collector.variables).wait(START_MOST_S) == 0
+    assert instrumented.start(*command, **collector.variables).wait(START_MOST_S) == 0
     spans = collector.otlp_spans()
     (request,) = [span for span in spans if span["name"] == "request"]
     polls = [span for span in spans if "/queue/consume" in str(span["attributes"])]
-    assert {span["traceId"] == request["traceId"] for span in polls} == {joins_request}
+    assert {span["traceId"] == request["traceId"] for span in polls} == {False}

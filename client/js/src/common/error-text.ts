@@ -5,7 +5,7 @@
 
 const ERRORS_MAX = 10;
 
-type Thrown = Partial<Record<"name" | "message" | "stack" | "cause" | "errors", unknown>>;
+type Thrown = Partial<Record<"name" | "code" | "message" | "stack" | "cause" | "errors", unknown>>;
 
 /** A field of whatever was thrown. A getter that throws must not end the worker that reports the error. */
 export function fieldOf(error: unknown, field: keyof Thrown): unknown {

@@ -3,11 +3,17 @@
 import { inspect } from "node:util";
 
 import { checkFlag } from "./flags";
+import { mistake } from "./refusal";
 
 /** Throws TypeError for an unknown option, such as `ttl` for `ttlMs`, an invalid duration and a misread flag. */
 export function checkOptions<Options extends object>(options: Options, known: readonly (keyof Options)[]): void {
   if (typeof options !== "object" || options === null) {
     throw new TypeError(`options: expected an object with any of ${known.join(", ")}, but got ${typeof options}`);
+  }
+  if (!isOptions(options)) {
+    throw mistake(
+      `options: expected an object with any of ${known.join(", ")}, but got ${inspect(options, { depth: -1 })}`,
+    );
   }
   for (const name of Object.keys(options)) {
     const value: unknown = options[name as keyof Options];
@@ -19,6 +25,13 @@ export function checkOptions<Options extends object>(options: Options, known: re
     }
     if (value && value !== true) checkFlag(name, value);
   }
+}
+
+/** False for a value that belongs into an option. It has no fields, so it would pass for empty options. */
+export function isOptions(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  if (value.constructor === Object) return true;
+  return !(value instanceof Date || value instanceof AbortSignal || value instanceof Promise || isCollection(value));
 }
 
 /** Allows a negative `timeoutMs`, which a job computes when it replays a call after that call's deadline. */

@@ -56,8 +56,8 @@ export class Scope {
   onCrash: ((error: unknown) => void) | undefined;
   /** For the outermost scope: returns what a request of `sp.call` must wait for, if anything. */
   beforeCall: ((path: string, request: object) => Promise<unknown> | undefined) | undefined;
-  /** For the outermost scope: called when the client refuses a call that only other code can correct. */
-  onRefusal: ((error: Error) => void) | undefined;
+  /** For the outermost scope: called when a call is refused. Only other code can correct a mistake. */
+  onRefusal: ((error: Error, isMistake: boolean) => void) | undefined;
   /** For a phase whose function has ended. */
   outcome: "returned" | "failed" | undefined;
   private blockedCalls = 0;

@@ -61,14 +61,3 @@ export function logHints(
 export function logPublishWarning(log: Logger, topic: string | undefined, { warning }: Hints): void {
   if (warning?.includes("expires before it is due") && log.isFirst("publish warning", topic ?? "")) log.warn(warning);
 }
-
-/** The same for a request that the program has made with `call`. */
-export function logCallWarnings(log: Logger, path: string, request: unknown, response: unknown): void {
-  if (path === "/queue/publish" || path === "/queue/batch") {
-    logPublishWarning(log, (request as { topic?: string }).topic, response as Hints);
-  } else if (path === "/atomic") {
-    const { operations } = request as { operations: { topic?: string }[] };
-    const { results = [] } = response as { results?: Hints[] };
-    results.forEach((result, index) => logPublishWarning(log, operations[index]?.topic, result));
-  }
-}

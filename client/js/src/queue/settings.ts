@@ -34,10 +34,15 @@ export async function configure(
   const given = givenIn(settings);
   // At the same time, so that this call is sent at once and in order with the program's other calls.
   const [applied] = await Promise.all([apply(transport, source, settings), declarations.prepare()]);
-  const key = JSON.stringify(["settings", source.topic, source.subscription]);
+  const key = settingsKey(source);
   const earlier = declarations.get(key) as DeclaredSettings | undefined;
   declarations.set(key, new DeclaredSettings(transport, source, { ...earlier?.values, ...Object.fromEntries(given) }));
   return applied;
+}
+
+/** The key under which they are declared. */
+export function settingsKey({ topic, subscription }: Source): string {
+  return JSON.stringify(["settings", topic, subscription]);
 }
 
 /** Returns all settings. */

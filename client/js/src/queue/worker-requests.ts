@@ -8,6 +8,7 @@ import { allowManyListeners } from "../common/listeners";
 import type { Logger } from "../common/log";
 import type { SendOptions, Timed, Transport } from "../transport/transport";
 import type { Source } from "./source";
+import type { TemporarySubscription, TemporarySubscriptions } from "./temporary-subscriptions";
 
 /** A request that fails this long after its timeout was held up by a blocked event loop, and not by the nodes. */
 const BLOCKED_MS = 500;
@@ -22,9 +23,15 @@ export class WorkerRequests {
   constructor(
     readonly transport: Transport,
     readonly source: Source,
+    private readonly subscriptions?: TemporarySubscriptions,
   ) {
     this.log = transport.log;
     allowManyListeners(this.signal);
+  }
+
+  /** The worker's subscription, if this client has created it as a temporary one. */
+  get temporarySubscription(): TemporarySubscription | undefined {
+    return this.subscriptions?.of(this.source);
   }
 
   async post<P extends Path>(path: P, fields: Fields<P>, options?: SendOptions): Promise<Answer<P>> {

@@ -46,10 +46,15 @@ export class Fetcher {
   /** Waits for up to `count` messages. Undefined after an error, which it logs. */
   async fetch(count: number): Promise<Fetched | undefined> {
     this.hasBegun = true;
-    this.pending ??= { max: Math.min(count, BATCH_MAX), request_id: newRequestId(), requestedAt: leaseNow() };
+    const subscription = this.requests.temporarySubscription;
     try {
-      const waitMs = this.health.isOk("fetcher") ? WAIT_MS : FIRST_WAIT_MS;
+      if (subscription?.hasExpired) await subscription.restore(this.abandoned.signal);
+      this.pending ??= { max: Math.min(count, BATCH_MAX), request_id: newRequestId(), requestedAt: leaseNow() };
+      const longestWaitMs = Math.min(Math.max(subscription?.waitMsMax ?? WAIT_MS, FIRST_WAIT_MS), WAIT_MS);
+      const waitMs = this.health.isOk("fetcher") ? longestWaitMs : FIRST_WAIT_MS;
+      const sentAt = leaseNow();
       const fetched = await this.send(waitMs, { signal: this.abandoned.signal, lane: "unlimited" });
+      subscription?.onFetched(sentAt);
       this.health.onSuccess("fetcher");
       this.error = undefined;
       return fetched;
@@ -59,6 +64,10 @@ export class Fetcher {
       this.health.onError("fetcher", error);
       const { code, message, retry, isRepeat } = error;
       if (retry === "no" || (retry === "later" && !isRepeat)) this.pending = undefined;
+      if (code === "subscription_unknown" && subscription && !subscription.hasExpired) {
+        subscription.onFetchRefused();
+        if (subscription.hasExpired) return undefined;
+      }
       // That no node responds is logged once for all requests.
       if (code !== this.error?.code && code !== "no_answer") {
         this.requests.log.warn(`Cannot fetch messages of ${this.requests.source.topic}: ${message}`);

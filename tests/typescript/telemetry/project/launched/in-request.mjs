@@ -4,9 +4,8 @@ import * as api from "@opentelemetry/api";
 import { sp } from "../client.js";
 
 const tasks = sp.tasks(process.env.TOPIC);
-const create = () => tasks.worker({ returns() {} });
 const worker = api.trace.getTracer("shop").startActiveSpan("request", (span) => {
-  const created = process.env.CONTEXT === "root" ? api.context.with(api.ROOT_CONTEXT, create) : create();
+  const created = tasks.worker({ returns() {} });
   span.end();
   return created;
 });

@@ -1,0 +1,69 @@
+/** Decides whether an enqueue under an id that is in use is a harmless repeat. `taken_ids.py` has the same rules. */
+
+import { IdTaken } from "../common/errors";
+import { refusal } from "../common/refusal";
+import type { Enqueued } from "../queue/outgoing";
+import { jobStorage } from "./message";
+
+const ENDED_WITHOUT_RESULT = ["cancelled", "expired", "dead"];
+
+interface Conflict {
+  reason: string;
+  /** Who has the id. */
+  owner: string;
+}
+
+const OWN_ID: Conflict = { reason: "own_id", owner: "the calling job itself" };
+
+/** Throws `IdTaken` if the job that has this id will not do the work of the call. */
+export function checkId(topic: string, task: string, enqueued: Enqueued): void {
+  const conflict = conflictOf(topic, enqueued);
+  if (conflict) throw idTaken(topic, task, enqueued.id, conflict);
+}
+
+/** Like `checkId`, for the first taken id of a batch. The error lists all of them. */
+export function checkIds(topic: string, task: string, batch: Enqueued[]): void {
+  const taken = batch.flatMap((enqueued, index) => {
+    const conflict = conflictOf(topic, enqueued);
+    return conflict ? [{ id: enqueued.id, index, conflict }] : [];
+  });
+  if (!taken[0]) return;
+  const { id, index, conflict } = taken[0];
+  const progress = ` ${taken.length} of ${batch.length} jobs have a taken id, and all others were enqueued.`;
+  throw idTaken(topic, task, id, conflict, progress, { index, ids: taken.map(({ id }) => id) });
+}
+
+/** For an outbox, which sends no request: the id of the calling job is always in use. */
+export function refuseOwnId(topic: string, task: string, id: string): void {
+  if (isOwnId(topic, id)) throw idTaken(topic, task, id, OWN_ID);
+}
+
+export function isOwnId(topic: string, id: string): boolean {
+  const job = jobStorage.getStore();
+  return job?.topic === topic && job.id === id;
+}
+
+function conflictOf(topic: string, { id, existing }: Enqueued): Conflict | undefined {
+  if (!existing) return undefined;
+  const { state, task, same_task, same_call } = existing;
+  if (isOwnId(topic, id)) return OWN_ID;
+  if (!same_task) return { reason: "other_task", owner: task ? `a job of the task ${task}` : "a plain message" };
+  if (!same_call && ENDED_WITHOUT_RESULT.includes(state)) {
+    return { reason: state, owner: `a job with other arguments, which is ${state}` };
+  }
+  // A job repeats its enqueues in each run, and one of them may have been cancelled on purpose since.
+  if (state === "cancelled" && !jobStorage.getStore()) return { reason: state, owner: "a job that was cancelled" };
+  return undefined;
+}
+
+function idTaken(
+  topic: string,
+  task: string,
+  id: string,
+  { reason, owner }: Conflict,
+  progress = "",
+  fields: IdTaken["fields"] = {},
+): IdTaken {
+  const detail = `${task} was not enqueued, because the id "${id}" of ${topic} belongs to ${owner}.${progress}`;
+  return refusal(new IdTaken(topic, id, reason, detail, fields));
+}
