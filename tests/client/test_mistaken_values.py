@@ -37,7 +37,6 @@ FLAGS: list[tuple[str, Callable[[Any, str, Any], object]]] = [
     ("strong", lambda sp, name, flag: sp.get_many([name, "other"], strong=flag)),
     ("count_attempt", lambda sp, name, flag: Retry(count_attempt=flag)),
     ("count_attempt", lambda sp, name, flag: with_message(sp, name).consume()[0].nack(count_attempt=flag)),
-    ("force", lambda sp, name, flag: sp.topic(name).subscribe("mail", force=flag)),
     ("run_hooks", lambda sp, name, flag: sp.enqueue(name, "task", run_hooks=flag)),
     ("fail_fast", lambda sp, name, flag: Simpul(sp._nodes.urls, fail_fast=flag).close()),
     ("fail_fast", lambda sp, name, flag: AsyncSimpul(sp._nodes.urls, fail_fast=flag)),

@@ -12,6 +12,7 @@ from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.queue.message import Attempt, task_name_of
 from simpul.tasks.functions import TaskTable
+from simpul.worker.pipeline.temporary_subscription import TemporarySubscription
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.reporting.task_reports import TaskReports
 from simpul.worker.sender import Sender
@@ -58,6 +59,7 @@ class Deliveries:
         self._reports = reports
         self.client = client
         self.worker = worker
+        self.subscription = TemporarySubscription(client, worker.topic)
         self.held: set[Delivery] = set()
         """Those that have not ended."""
         self.counts: dict[State, int] = {"fetched": 0, "dispatched": 0, "settling": 0, "ended": 0}

@@ -39,6 +39,8 @@ class Settler:
     def settle(self, delivery: Delivery, outcome: Outcome) -> None:
         """Schedules the ack or the nack of a delivery whose function has run."""
         self._deliveries.move((delivery,), "settling")
+        if delivery.message.subscription is not None and not delivery.message.is_settled:
+            self._deliveries.subscription.on_settling(delivery.hidden_until)
         if type(outcome) is Failure and not delivery.message.is_settled:
             self._deliveries.spawn(self._nack(delivery, outcome))
             return

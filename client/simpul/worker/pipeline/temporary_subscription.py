@@ -1,8 +1,7 @@
-"""Restores a worker's temporary subscription after an outage has outlasted its `idle` time.
+"""Restores a worker's temporary subscription after it has expired, as in an outage.
 
-An operator's unsubscribe gives the same error as an expiry, and must not be undone. So the subscription counts as
-expired only after an outage of `idle`: of the worker's fetches, or of the client's other requests while a handler ran.
-The node counts from the last use, which can be earlier.
+An operator's unsubscribe gives the same error as an expiry, and must not be undone. So the worker tracks the earliest
+time at which a node can expire the subscription. If it is gone before that time, somebody has unsubscribed.
 """
 
 from __future__ import annotations
@@ -10,25 +9,17 @@ from __future__ import annotations
 import logging
 import math
 from collections.abc import Callable
-from http import HTTPStatus
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from simpul.common.clock import steady_s
-from simpul.error import NoAnswer, SimpulError
+from simpul.error import SimpulError
 from simpul.errors import SubscriptionUnknown
 from simpul.queue.message import Source
 from simpul.transport.call import Call
 from simpul.worker.sender import Sender
 
-_State = Literal["served", "fetching", "expired", "removed"]
-"""
-served:   a node has responded to the last fetch.
-fetching: a fetch is in flight, or has failed in an outage.
-expired:  the subscription is gone after a long outage. The next fetch restores it.
-removed:  it is gone without one, so somebody has unsubscribed. This lasts until a fetch succeeds.
-"""
 _log = logging.getLogger("simpul")
 
 
@@ -49,62 +40,58 @@ class _LimitedWait(NamedTuple):
 
 
 class TemporarySubscription:
-    """Follows the fetches of one worker. It does nothing unless the client has subscribed with `idle`."""
+    """Follows the requests of one worker. It does nothing unless the client has subscribed with `idle`."""
 
     def __init__(self, client: Sender, source: Source) -> None:
         self._client = client
         self._source = source
-        self._state: _State = "served"
-        self._fetching_since = 0.0
-        self._used_at = steady_s()
-        """When the subscription was last known to exist."""
+        self._safe_until = -math.inf
+        """The earliest time, by `steady_s`, at which the subscription can expire."""
+        self._is_expired = False
+        self._is_unsubscribed = False
+        """This lasts until a fetch succeeds."""
 
     @property
-    def _idle_s(self) -> float:
-        return self._client._declared.idle_of(self._source) or math.inf
+    def _idle_s(self) -> float | None:
+        return self._client._declared.idle_of(self._source)
 
     def limit_wait(self, request: Call) -> Call:
-        """Lets all attempts of a fetch wait for half of `idle` together, so only an outage makes it last for `idle`."""
-        idle_s = self._idle_s
-        if request.with_wait is None or idle_s == math.inf:
+        """Lets all attempts of a fetch wait for half of the safe time together, so that only an outage uses it up."""
+        if request.with_wait is None or self._idle_s is None:
             return request
-        limited = _LimitedWait(request.with_wait, ends_at=steady_s() + idle_s / 2)
+        limited = _LimitedWait(request.with_wait, ends_at=(steady_s() + self._safe_until) / 2)
         return limited.attempt(request.waits_s)
 
-    async def before_fetch(self) -> None:
-        """Raises SimpulError if an expired subscription cannot be restored yet."""
-        if self._state == "expired":
-            await self._resubscribe()
-            self.on_success()
-        if self._state == "served":
-            self._state = "fetching"
-            self._fetching_since = steady_s()
-
-    def on_success(self) -> None:
-        self._state = "served"
-        self._used_at = steady_s()
-
-    def on_error(self, error: SimpulError) -> None:
-        if self._state != "fetching":
-            return
-        if isinstance(error, SubscriptionUnknown):
-            fetch_outage_s = steady_s() - self._fetching_since
-            client_outage_s = self._client._nodes.longest_outage_s(ended_after=self._used_at)
-            self._state = "expired" if max(fetch_outage_s, client_outage_s) >= self._idle_s else "removed"
-        elif not _is_outage(error):
-            self._state = "served"
-
-    async def _resubscribe(self) -> None:
-        if await self._client._run(self._client._declared.resubscribe(self._source)):
+    async def restore_if_expired(self) -> None:
+        """Raises SimpulError if the subscription cannot be restored yet."""
+        if self._is_expired and await self._client._run(self._client._declared.resubscribe(self._source)):
             _log.warning(
-                "The temporary subscription %s of %s expired in an outage, so its worker has subscribed again. It has "
-                "missed its backlog and the messages of the last %.0f s. To outlast such outages, raise idle=%g.",
+                "The temporary subscription %s of %s has expired, so its worker has subscribed again. It has missed "
+                "its backlog and the messages since then. To outlast such outages, raise idle=%s.",
                 self._source.subscription,
                 self._source.name,
-                steady_s() - self._used_at,
                 self._idle_s,
             )
+        self._is_expired = False
 
+    def on_fetched(self, sent_at: float) -> None:
+        self._is_unsubscribed = False
+        if (idle_s := self._idle_s) is not None:
+            self._safe_until = max(self._safe_until, sent_at + idle_s)
 
-def _is_outage(error: SimpulError) -> bool:
-    return isinstance(error, NoAnswer) or error.status >= HTTPStatus.INTERNAL_SERVER_ERROR or error.retry != "no"
+    def on_settling(self, hidden_until: float) -> None:
+        """An ack or a nack restarts the idle time. If it never arrives, its message keeps the subscription in use until
+        `hidden_until`.
+        """
+        if (idle_s := self._idle_s) is not None:
+            self._safe_until = max(self._safe_until, min(steady_s() + idle_s, hidden_until))
+
+    def on_failed_fetch(self, error: SimpulError) -> None:
+        if isinstance(error, SubscriptionUnknown):
+            self._is_unsubscribed |= steady_s() < self._safe_until
+            self._is_expired = not self._is_unsubscribed
+
+    def on_failed_extension(self, error: SimpulError, hidden_until: float) -> None:
+        """A subscription does not expire while one of its messages is in flight."""
+        if isinstance(error, SubscriptionUnknown) and steady_s() < hidden_until:
+            self._is_unsubscribed = True

@@ -6,10 +6,9 @@ from contextlib import asynccontextmanager
 from urllib.parse import urlsplit
 
 import pytest
-from simpul import AsyncSimpul, NoAnswer
+from simpul import AsyncSimpul
 from simpul.common.clock import steady_s
 from simpul.errors import SubscriptionUnknown
-from simpul.transport.call import LIST_NODES
 from simpul.worker.worker import running
 
 from tests.client.worker.running import until, workers_of
@@ -44,12 +43,6 @@ async def until_acknowledged(sp, topic, received):
     await until(lambda: received and not sp.topic(topic.name, subscription="live").status().inflight, "the ack")
 
 
-def outage_s(client):
-    """How long the worker's fetches have failed. The node counts `idle` from the last use, which is earlier."""
-    (tracker,) = (worker.fetcher._subscription for worker in running if worker.deliveries.client is client)
-    return steady_s() - tracker._fetching_since if tracker._state == "fetching" else 0
-
-
 async def test_worker_subscribes_again_with_its_settings_after_an_outage_outlasts_idle(sp, name, proxy, caplog):
     topic = sp.topic(name())
     client, subscription, received = await subscribed(proxy, topic, idle=3)
@@ -57,7 +50,6 @@ async def test_worker_subscribes_again_with_its_settings_after_an_outage_outlast
         await until_acknowledged(sp, topic, received)
         proxy.refuse()
         await until(lambda: not topic.status().subscriptions, "the subscription to expire")
-        await until(lambda: outage_s(client) >= 3, "the fetches to fail for `idle`")
         proxy.heal()
         await until(lambda: "has subscribed again" in caplog.text, "the new subscription")
         topic.publish("after")
@@ -119,10 +111,9 @@ async def test_client_forgets_old_temporary_subscriptions_without_a_worker(sp, n
 
 @pytest.fixture
 def pass_time(monkeypatch):
-    """Moves the clocks that measure an outage. The test then ends the subscription in place of the node."""
+    """Moves the clock of the subscription's tracker. The test then ends the subscription in place of the node."""
     ahead_s = []
-    for module in ("worker.temporary_subscription", "transport.nodes"):
-        monkeypatch.setattr(f"simpul.{module}.steady_s", lambda: steady_s() + sum(ahead_s))
+    monkeypatch.setattr("simpul.worker.pipeline.temporary_subscription.steady_s", lambda: steady_s() + sum(ahead_s))
     monkeypatch.setattr("simpul.worker.pipeline.fetcher.RETRY_PAUSE_S", 0.01)
     return ahead_s.append
 
@@ -152,50 +143,41 @@ async def during_handler(proxy, topic, idle, visibility=3600):
             await until(lambda last=fetcher.error: last is None or fetcher.error is not last, "another fetch")
 
 
-async def fail_a_request(client):
-    with pytest.raises(NoAnswer):
-        await client._call(LIST_NODES.as_optional())
-
-
 async def test_worker_subscribes_again_after_an_outage_during_its_handler(sp, name, proxy, caplog):
     topic = sp.topic(name())
-    async with during_handler(proxy, topic, idle=3, visibility=3) as client:
+    async with during_handler(proxy, topic, idle=3, visibility=3):
         proxy.refuse()
-        refused_at = steady_s()
-        await fail_a_request(client)
         await until(lambda: not topic.status().subscriptions, "the subscription to expire")
-        await until(lambda: steady_s() - refused_at >= 3, "the outage to last for `idle`")
         proxy.heal()
     assert "has subscribed again" in caplog.text
 
 
-@pytest.mark.parametrize("outages_s", [[601], [601, 1], [400], [400, 400], []], ids=str)
-async def test_only_an_outage_of_idle_during_a_handler_undoes_a_removal(sp, name, proxy, pass_time, outages_s):
+@pytest.mark.parametrize(("handler_s", "subscriptions"), [(3000, ()), (4000, ("live",))])
+async def test_removal_during_a_long_handler_is_undone_only_after_its_lease(
+    sp, name, proxy, pass_time, *, handler_s, subscriptions
+):
+    topic = sp.topic(name())
+    async with during_handler(proxy, topic, idle=600, visibility=3600):
+        pass_time(handler_s)
+        topic.unsubscribe("live", force=True)
+    assert topic.status().subscriptions == subscriptions
+
+
+async def test_unsubscribe_that_refuses_an_extension_is_not_undone_after_the_lease(sp, name, proxy, pass_time):
     topic = sp.topic(name())
     async with during_handler(proxy, topic, idle=600) as client:
-        for outage_s in outages_s:
-            proxy.refuse()
-            await fail_a_request(client)
-            pass_time(outage_s)
-            proxy.heal()
-            await client.topic(topic.name).status()
-        pass_time(6000)  # a long handler is no outage
-        await client.topic(topic.name).status()
+        (worker,) = (worker for worker in running if worker.deliveries.client is client)
+        (delivery,) = worker.deliveries.held
         topic.unsubscribe("live", force=True)
-    assert topic.status().subscriptions == (("live",) if 601 in outages_s else ())
+        worker.leases.extend(delivery)
+        await until(lambda: delivery.lease == "lost", "the refusal")
+        pass_time(6000)
+    assert not topic.status().subscriptions
 
 
-async def test_outage_before_the_last_fetch_does_not_undo_an_unsubscribe(sp, name, proxy, pass_time):
+async def test_worker_that_starts_after_the_expiry_subscribes_again(sp, name, proxy):
     topic = sp.topic(name())
-    client, _, received = await subscribed(proxy, topic, idle=600)
-    proxy.refuse()
-    await fail_a_request(client)
-    pass_time(601)
-    proxy.heal()
+    client, _, _ = await subscribed(proxy, topic, idle=600)
+    topic.unsubscribe("live")  # in place of the node
     async with workers_of(client):
-        await until_acknowledged(sp, topic, received)
-        (fetcher,) = (worker.fetcher for worker in running if worker.deliveries.client is client)
-        topic.unsubscribe("live")
-        await until(lambda: isinstance(fetcher.error, SubscriptionUnknown), "the refusal")
-        await until(lambda last=fetcher.error: fetcher.error is not last, "another fetch")
-        assert not topic.status().subscriptions
+        await until(lambda: topic.status().subscriptions, "the new subscription")

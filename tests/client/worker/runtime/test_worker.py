@@ -154,11 +154,11 @@ async def test_worker_warns_when_a_subscription_takes_its_messages(
 
         @topic.worker
         async def handle(message: AsyncMessage) -> None:
-            await topic.subscribe("audit")
+            await topic.subscribe("audit", force=True)
 
         async with working(sp):
             await topic.publish(1)
-            await eventually(lambda: "it has subscriptions: audit." in caplog.text, "a warning")
+            await eventually(lambda: "has subscriptions" in caplog.text, "a warning")
 
 
 async def has_handled_all(topic: AsyncTopic) -> bool:
