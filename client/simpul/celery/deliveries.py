@@ -18,6 +18,7 @@ from simpul.blocking import Topic
 from simpul.celery import envelope
 from simpul.celery.outages import PAUSE_S, is_transient
 from simpul.transport.shared_threads import start_shared_thread
+from simpul.transport.wire import RENEWAL_INTERVAL_S_MAX
 
 Outcome = Literal["ack", "release", "requeue", "postpone", "reject"]
 """`release` requeues a message whose handling has not begun; `postpone` requeues one until it is due."""
@@ -39,6 +40,7 @@ class Deliveries:
 
     def __init__(self, visibility_s: float) -> None:
         self._visibility_s = visibility_s
+        self._extend_after_s = min(self._visibility_s * _EXTEND_AFTER, RENEWAL_INTERVAL_S_MAX)
         self._lock = threading.Condition()
         self._held: dict[str, tuple[Delivery, float]] = {}
         """By their tags, with the time of the next extension, earliest first."""
@@ -52,7 +54,7 @@ class Deliveries:
         with self._lock:
             if self._is_closed:
                 return False
-            self._held[tag] = delivery, time.monotonic() + self._visibility_s * _EXTEND_AFTER
+            self._held[tag] = delivery, time.monotonic() + self._extend_after_s
             self._start()
             return True
 
@@ -107,7 +109,7 @@ class Deliveries:
     def _extension_in_s(self) -> float:
         for _, due_at in self._held.values():
             return due_at - time.monotonic()
-        return self._visibility_s * _EXTEND_AFTER  # no message that comes meanwhile is due sooner
+        return self._extend_after_s  # no message that comes meanwhile is due sooner
 
     def _extend(self) -> bool:
         """Extends the deliveries that are due. Returns False if the cluster is unavailable."""
@@ -118,7 +120,7 @@ class Deliveries:
             if first is None or first[1][1] > began_at:
                 return True
             tag, (delivery, _) = first
-            due_at = time.monotonic() + self._visibility_s * _EXTEND_AFTER
+            due_at = time.monotonic() + self._extend_after_s
             try:
                 delivery.message.extend(self._visibility_s)
             except SimpulError as error:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import socket
 from collections.abc import Iterable
 from time import monotonic
 from typing import Any
@@ -10,6 +11,11 @@ FAILED_STATUSES = (502, 503, 504)
 """The statuses, from a node or a proxy, after which another address of the host is preferred."""
 _AVOIDED_S = 60.0
 """How many seconds an address comes last after it has failed."""
+
+
+def is_name_service_down(error: Exception) -> bool:
+    """Whether a lookup has failed temporarily. That says nothing about the node, so its connections stay open."""
+    return isinstance(error, socket.gaierror) and error.errno == socket.EAI_AGAIN
 
 
 class HostAddresses:

@@ -9,13 +9,14 @@ import pytest
 from simpul import LockLost
 from simpul.common.clock import steady_s
 from simpul.errors import LeaseUnproven
+from simpul.transport.wire import RENEWAL_INTERVAL_S_MAX
 
 from tests.harness.clients.client_clock import LEASE_S
 from tests.harness.forking import forks_with_threads
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 pytestmark = pytest.mark.slow
-RENEWAL_DUE_S, UNSAFE_S, PAUSE_S = LEASE_S / 3, LEASE_S * 4 / 5, LEASE_S / 20
+RENEWAL_DUE_S, UNSAFE_S, PAUSE_S = LEASE_S / 3, LEASE_S * 4 / 5, RENEWAL_INTERVAL_S_MAX
 
 
 def refuse_renewals(client, monkeypatch):

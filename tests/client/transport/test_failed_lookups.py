@@ -1,10 +1,11 @@
-"""Which idle connections the blocking client keeps and uses when it cannot open a new one."""
+"""Which idle connections a client keeps and uses when it cannot open a new one."""
 
 import errno
 import socket
 from collections.abc import Callable, Iterator
 
 import pytest
+from simpul.aio.connections import Connections as AsyncConnections
 from simpul.blocking.connections import Connections
 from simpul.common import clock
 from simpul.transport.call import Call, list_nodes_after
@@ -16,6 +17,7 @@ from tests.harness.network.scripted_server import ScriptedServer, response
 from tests.harness.support import DEADLINE_S
 
 RENEWAL = Call("/lock/renew", b"{}")
+NEEDS_SECOND_CONNECTION = Call("/lock/renew", b"{}", spared_connections=1)
 TRY_AGAIN = socket.gaierror(socket.EAI_AGAIN, "Temporary failure in name resolution")
 OTHER_ERRORS = [
     socket.gaierror(socket.EAI_NONAME, "Name or service not known"),
@@ -36,13 +38,13 @@ class Pool:
         self._resolve = socket.getaddrinfo
         monkeypatch.setattr(socket, "getaddrinfo", self._getaddrinfo)
 
-    def _getaddrinfo(self, *arguments):
+    def _getaddrinfo(self, *arguments, **options):
         action, self.during_lookup = self.during_lookup, None
         if action is not None:
             action()
         if self.error is not None:
             raise self.error
-        return self._resolve(*arguments)
+        return self._resolve(*arguments, **options)
 
     @property
     def idle_count(self) -> int:
@@ -65,55 +67,50 @@ def pool(monkeypatch: pytest.MonkeyPatch) -> Iterator[Pool]:
         yield Pool(server, monkeypatch)
 
 
-def test_temporary_failure_of_a_lookup_uses_an_expired_connection_and_closes_none(pool: Pool) -> None:
-    pool.open_two()
+def test_expired_connection_is_not_used_after_a_temporary_failure_of_a_lookup(pool: Pool) -> None:
+    pool.send()
     pool.advance(IDLE_S)
     pool.error = TRY_AGAIN
+    with pytest.raises(ConnectionFailed):
+        pool.send()
+    assert (len(pool.server.requests), pool.idle_count) == (1, 0)
+
+
+@pytest.mark.parametrize("error", [TRY_AGAIN, *OTHER_ERRORS], ids=["try again", "unknown name", "refused", "timeout"])
+def test_only_a_temporary_failure_of_a_lookup_leaves_the_idle_connections_open(pool: Pool, error) -> None:
     pool.send()
-    assert (len(pool.server.opened), pool.idle_count) == (2, 2)
+    pool.error = error
+    with pytest.raises(ConnectionFailed):
+        pool.send(NEEDS_SECOND_CONNECTION)
+    assert pool.idle_count == (error is TRY_AGAIN)
 
 
-def test_another_request_can_use_the_expired_connection_during_a_slow_lookup(pool: Pool) -> None:
-    pool.send()
-    pool.advance(IDLE_S)
-    pool.error, pool.during_lookup = TRY_AGAIN, pool.send
-    pool.send()
-    assert (len(pool.server.requests), len(pool.server.opened)) == (3, 1)
+async def test_async_client_keeps_its_connection_after_a_temporary_failure_of_a_lookup(pool: Pool) -> None:
+    url = pool.server.url.replace("127.0.0.1", "localhost")
+    connections = AsyncConnections(Headers(Nodes([url]), None), None, 10)
+    await connections.send(url, RENEWAL, {}, DEADLINE_S, DEADLINE_S)
+    connections._pools[url, url].connector.forget_addresses()
+    pool.error = TRY_AGAIN
+    with pytest.raises(ConnectionFailed):
+        await connections.send(url, NEEDS_SECOND_CONNECTION, {}, DEADLINE_S, DEADLINE_S)
+    await connections.send(url, RENEWAL, {}, DEADLINE_S, DEADLINE_S)
+    connections._pools[url, url].clear()
+    assert (len(pool.server.requests), len(pool.server.opened)) == (2, 1)
 
 
-def test_slow_lookup_is_not_mistaken_for_a_freeze_during_the_request(pool: Pool) -> None:
-    pool.send()
-    pool.advance(IDLE_S)
-    pool.error, pool.during_lookup = TRY_AGAIN, lambda: pool.advance(3600)
-    pool.send()
-    assert pool.idle_count == 1
-
-
-def test_expired_connections_are_closed_once_their_replacement_is_open(pool: Pool) -> None:
+def test_expired_connections_are_closed_and_replaced(pool: Pool) -> None:
     pool.open_two()
     pool.advance(IDLE_S)
     pool.send()
     assert (len(pool.server.opened), pool.idle_count) == (3, 1)
 
 
-@pytest.mark.parametrize("error", OTHER_ERRORS, ids=["unknown name", "refused", "timeout"])
-def test_other_failures_close_the_expired_connections_so_that_a_thawed_process_fails_over(pool: Pool, error) -> None:
-    pool.open_two()
-    pool.advance(IDLE_S)
-    pool.error = error
-    with pytest.raises(ConnectionFailed):
-        pool.send()
-    assert (len(pool.server.requests), pool.idle_count) == (2, 0)
-
-
-@pytest.mark.parametrize("previous", [RENEWAL, Call("/cache/put", b"{}")], ids=["renewal", "put"])
 @pytest.mark.parametrize("error", [TRY_AGAIN, *OTHER_ERRORS], ids=["try again", "unknown name", "refused", "timeout"])
-def test_request_for_the_list_of_nodes_that_cannot_connect_closes_no_connection(pool: Pool, previous, error) -> None:
+def test_request_for_the_list_of_nodes_that_cannot_connect_closes_no_connection(pool: Pool, error) -> None:
     pool.send()
-    pool.advance(IDLE_S)
     pool.error = error
     with pytest.raises(ConnectionFailed):
-        pool.send(list_nodes_after(previous))
+        pool.send(list_nodes_after(RENEWAL))
     assert pool.idle_count == 1
 
 

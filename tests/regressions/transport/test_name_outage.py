@@ -32,8 +32,8 @@ async def work(held):
     global is_down
     for renewal in range(3):
         is_down = renewal >= RENEWALS_BEFORE_OUTAGE
-        clock.moved_s += TTL / 3
-        while held.left < TTL * 0.7 or is_listing_nodes():
+        clock.moved_s += 10
+        while held.left < TTL - 9 or is_listing_nodes():
             held.check()
             await asyncio.sleep(0.01)
         note("renewed")
@@ -80,9 +80,10 @@ await sp.close();
 """
 
 
-def test_blocking_client_keeps_a_lock_whose_connection_expires_between_renewals(shop: Shop) -> None:
-    """0.17.0 closed the connection before it had a new one."""
-    assert log_at_exit(shop.python(PYTHON + BLOCKING, "shop.py", "60", "EAI_AGAIN", "1")) == ""
+@pytest.mark.parametrize("program", [BLOCKING, ASYNC], ids=["blocking", "async"])
+def test_lock_with_a_long_lease_is_renewed_before_its_connection_expires(shop: Shop, program: str) -> None:
+    """Up to 0.18.0, it was renewed after 20 s, and the async client lost it."""
+    assert log_at_exit(shop.python(PYTHON + program, "shop.py", "60", "EAI_AGAIN", "0")) == ""
     assert shop.ledger() == ["renewed"] * 3
 
 
