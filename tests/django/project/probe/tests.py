@@ -6,9 +6,8 @@ from unittest import mock
 from django.conf import settings
 from django.core import checks
 from django.core.cache import cache
-from django.db import transaction
 from django.http import HttpResponse
-from django.test import RequestFactory, TestCase, TransactionTestCase, override_settings
+from django.test import RequestFactory, TestCase
 from django.utils import timezone
 from django.views.decorators.cache import cache_page
 from simpul.django.task_api import exceptions, signals, task_backends
@@ -149,19 +148,3 @@ class Tasks(SimpulMixin, TestCase):
             cache_warning, task_warning, ignored = checks.run_checks()
         self.assertIn("COMPRESSOR", cache_warning.msg)
         self.assertEqual((task_warning.hint, ignored.id), ("Did you mean ENQUEUE_ON_COMMIT?", "simpul.W002"))
-
-
-@override_settings(TASKS={"default": {**settings.TASKS["default"], "ENQUEUE_ON_COMMIT": True}})
-class OnCommit(SimpulMixin, TransactionTestCase):
-    def test_tasks_are_enqueued_at_commit_and_dropped_at_rollback(self):
-        tasks.ran.clear()
-        with transaction.atomic():
-            result = tasks.note.enqueue("committed")
-            with transaction.atomic():
-                tasks.note.enqueue("rolled back")
-                transaction.set_rollback(True)
-            self.assertEqual((self.simpul.drain(), result.enqueued_at), (0, None))
-        self.assertIsNotNone(result.enqueued_at)
-        tasks.note.enqueue("outside")
-        self.simpul.drain()
-        self.assertEqual(tasks.ran, ["committed", "outside"])

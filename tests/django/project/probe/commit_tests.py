@@ -1,0 +1,87 @@
+"""Tasks that are enqueued in a transaction, without the outbox."""
+
+from unittest import mock
+
+from django.conf import settings
+from django.db import connections, transaction
+from django.test import TestCase, TransactionTestCase, override_settings
+from simpul.django.task_api import exceptions
+from simpul.django.testing import SimpulMixin
+from simpul.errors import TopicPaused
+
+from probe import tasks
+
+
+class Rules(SimpulMixin):
+    """They hold with real commits, and inside the transaction of a TestCase."""
+
+    def ran(self):
+        tasks.ran.clear()
+        self.simpul.drain()
+        return tasks.ran
+
+    def test_task_is_published_at_the_commit_and_dropped_at_a_rollback(self):
+        with transaction.atomic():
+            result = tasks.note.enqueue("committed")
+            with transaction.atomic():
+                tasks.note.enqueue("rolled back")
+                transaction.set_rollback(True)
+            self.assertEqual(self.ran(), [])
+            self.assertRaises(exceptions.TaskResultDoesNotExist, result.refresh)
+        tasks.note.enqueue("outside")
+        self.assertEqual(self.ran(), ["committed", "outside"])
+
+    def test_task_has_a_result_after_the_commit(self):
+        with transaction.atomic():
+            result = tasks.note.enqueue("committed")
+        self.assertEqual(tasks.note.get_result(result.id).status, "READY")
+
+    def test_messages_lists_a_task_after_the_commit(self):
+        with transaction.atomic():
+            tasks.note.enqueue("committed")
+        self.assertEqual(len(self.simpul.messages("django:default")), 1)
+
+    def test_oversized_task_raises_before_the_commit(self):
+        with transaction.atomic(), self.assertRaisesMessage(ValueError, "the limit is"):
+            tasks.note.enqueue("x" * 2**20)
+
+    def test_task_is_published_at_once_without_enqueue_on_commit(self):
+        at_once = {"default": {**settings.TASKS["default"], "ENQUEUE_ON_COMMIT": False}}
+        with override_settings(TASKS=at_once), transaction.atomic():
+            tasks.note.enqueue("early")
+            self.assertEqual(self.ran(), ["early"])
+
+
+class InTestCase(Rules, TestCase):
+    @classmethod
+    def setUpTestData(cls):
+        with transaction.atomic():
+            tasks.note.enqueue("belongs to no test")
+
+    def test_captured_commit_hook_publishes_its_task_once(self):
+        with self.captureOnCommitCallbacks(execute=True), transaction.atomic():
+            tasks.note.enqueue("directly")
+            transaction.on_commit(lambda: tasks.note.enqueue("from a hook"))
+        self.assertEqual(self.ran(), ["directly", "from a hook"])
+
+
+class WithCommits(Rules, TransactionTestCase):
+    def test_task_waits_for_the_transactions_of_all_databases(self):
+        other = connections["default"].copy("other")
+        self.addCleanup(other.close)
+        with mock.patch.dict(connections.settings, other=other.settings_dict):
+            connections["other"] = other
+            self.addCleanup(connections.__delitem__, "other")
+            for is_rolled_back in (False, True):
+                with mock.patch.object(type(self), "databases", {"default", "other"}), transaction.atomic("other"):
+                    with transaction.atomic():
+                        tasks.note.enqueue("both")
+                    self.assertEqual(self.ran(), [])
+                    transaction.set_rollback(is_rolled_back, "other")
+                self.assertEqual(self.ran(), [] if is_rolled_back else ["both"])
+
+    def test_refusal_at_the_commit_says_that_the_transaction_has_committed(self):
+        self.simpul.topic("django:default").pause()
+        with self.assertRaises(TopicPaused) as raised, transaction.atomic():
+            tasks.note.enqueue("refused")
+        self.assertIn("The transaction has committed", raised.exception.__notes__[-1])
