@@ -15,7 +15,6 @@ from django.db import connections, transaction
 from simpul import Simpul, TaskCall
 from simpul.django.outbox import store as django_store
 from simpul.django.outbox.models import APP_NAME, outbox_model
-from simpul.outbox.publishing import RowPublisher
 from simpul.sqlalchemy import Outbox
 from simpul.tasks.origin import origin_of
 from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession, create_async_engine
@@ -89,7 +88,10 @@ class Orm:
 
     def commit_and_die(self, *calls: TaskCall) -> list[str]:
         """Commits as a caller does that dies before it publishes."""
-        with mock.patch.object(RowPublisher, "publish_committed", side_effect=lambda _rows: (call for call in ())):
+        with (
+            mock.patch("simpul.sqlalchemy.outbox.publish_in_order"),
+            mock.patch.object(django_store, "publish_in_order"),
+        ):
             return self.commit(*calls)
 
 
