@@ -9,6 +9,7 @@ from http import HTTPStatus
 from typing import Any, Literal
 
 from simpul.common.clock import steady_s
+from simpul.common.payload.values import Packed
 from simpul.error import NoAnswer, SimpulError
 from simpul.queue.message import Attempt, task_name_of
 from simpul.tasks.functions import TaskTable
@@ -37,7 +38,7 @@ class Delivery(Attempt):
     """When its function was called, by `steady_s`."""
     run_s: float | None = None
     """How long its function took; None until that has ended."""
-    result: bytes | None = None
+    result: Packed | None = None
     members: Sequence[Delivery]
 
     @property

@@ -8,6 +8,7 @@ from collections import deque
 from collections.abc import Callable
 
 from simpul.api_types import ACK_BATCH_MAX, BODY_BYTES_MAX, CONSUME_BATCH_MAX
+from simpul.common.payload.values import Packed
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import FieldInvalid
 from simpul.queue import settling
@@ -45,7 +46,7 @@ class Settler:
             self._deliveries.spawn(self._nack(delivery, outcome))
             return
         release(delivery, outcome)  # at once, or the garbage collector would scan the runs of a whole batch
-        delivery.result = outcome if type(outcome) is bytes else None
+        delivery.result = outcome if type(outcome) is Packed else None
         if delivery.message.is_settled:  # by a suspension, a postponement, the function or its child process
             self._deliveries.end((delivery,))
         elif delivery.progress is not None:
@@ -102,19 +103,19 @@ class Settler:
                 await asyncio.sleep(gather_s)
             await self._ack(self._next_acks())
 
-    def _next_acks(self) -> dict[Delivery, bytes | None]:
+    def _next_acks(self) -> dict[Delivery, Packed | None]:
         """Removes as many as one request can acknowledge, and returns them with their results."""
-        batch: dict[Delivery, bytes | None] = {}
+        batch: dict[Delivery, Packed | None] = {}
         size_bytes = 0
         while self._acks and len(batch) < ACK_BATCH_MAX:
             if result := self._acks[0].result:
-                size_bytes += len(result)
+                size_bytes += result.size
             if batch and size_bytes > _RESULTS_BYTES_MAX:
                 break
             batch[self._acks.popleft()] = result
         return batch
 
-    async def _ack(self, batch: dict[Delivery, bytes | None]) -> None:
+    async def _ack(self, batch: dict[Delivery, Packed | None]) -> None:
         messages = [delivery.message for delivery in batch]
         results = list(batch.values())
         try:
@@ -142,7 +143,7 @@ class Settler:
                 delivery.is_finished = delivery.message.receipt not in unconfirmed
         self._deliveries.end(list(batch))
 
-    async def _ack_alone(self, delivery: Delivery, result: bytes | None) -> None:
+    async def _ack_alone(self, delivery: Delivery, result: Packed | None) -> None:
         """Acknowledges one delivery of a refused batch, so that a refused result affects only its own job."""
         timeout_s = max(self._deliveries.worker.options.visibility, LAST_ACK_S)
         try:
