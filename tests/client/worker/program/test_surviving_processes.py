@@ -1,4 +1,4 @@
-"""Which processes of a job outlive a kill, and what the worker says about them."""
+"""Which processes of a job outlive a kill."""
 
 import os
 import signal
@@ -11,7 +11,7 @@ from simpul import JobFailed
 
 from tests.client.worker.program.shop import Shop, log_at_exit
 from tests.harness.process_state import is_running
-from tests.harness.support import DEADLINE_S, wait_until
+from tests.harness.support import DEADLINE_S, START_MOST_S, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform != "linux", reason="the test reads /proc")]
 
@@ -27,7 +27,8 @@ def convert(prefix, options, ending):
         time.sleep(0.01)
     if ending == "crash":
         os._exit(1)
-    current_job()._run.attempt.extend_time_limit(-600)
+    if ending == "time limit":
+        current_job()._run.attempt.extend_time_limit(-600)
     time.sleep(600)
 """
 # Between each scan of the process table and the signal, the command starts another process, unless it is suspended.
@@ -56,14 +57,23 @@ job_processes.exit_with_descendants(0, log_pipes=[])
 """
 
 
-def log_after_failed_job(shop: Shop, *arguments: object) -> tuple[str, int]:
-    """Also returns the process id of the job's command."""
+def command_of_failed_job(shop: Shop, *arguments: object) -> int:
+    """Returns the process id of the job's command."""
     job = shop.enqueue("convert", *arguments)
     worker = shop.start(PROGRAM, "--processes=1")
     with pytest.raises(JobFailed, match=r"TimeLimitExceeded|ProcessDied"):
         job.result(DEADLINE_S)
     worker.terminate()
-    return log_at_exit(worker), int((shop.folder / "pid").read_text())
+    log_at_exit(worker)
+    return int((shop.folder / "pid").read_text())
+
+
+def require_end_of(command: int) -> None:
+    try:
+        wait_until(lambda: not is_running(command), "the end of the command")
+    finally:
+        if is_running(command):
+            os.kill(command, signal.SIGKILL)
 
 
 @pytest.mark.parametrize(
@@ -71,25 +81,23 @@ def log_after_failed_job(shop: Shop, *arguments: object) -> tuple[str, int]:
     [(["timeout", "600"], {}, "time limit"), ([], {"process_group": 0}, "crash")],
     ids=["timeout after a time limit", "own group after a crash"],
 )
-def test_command_that_survives_its_killed_job_is_logged(shop: Shop, prefix, options, ending) -> None:
-    log, command = log_after_failed_job(shop, prefix, options, ending)
+def test_command_in_another_process_group_is_killed_with_its_job(shop: Shop, prefix, options, ending) -> None:
+    require_end_of(command_of_failed_job(shop, prefix, options, ending))
+
+
+@pytest.mark.parametrize("number", [signal.SIGKILL, signal.SIGTERM], ids=["killed worker", "stop timeout"])
+def test_command_in_another_process_group_is_killed_with_its_worker(shop: Shop, number: int) -> None:
+    shop.enqueue("convert", ["timeout", "600"], {}, "none")
+    worker, pid_file = shop.start(PROGRAM, "--processes=1 --stop-timeout=0"), shop.folder / "pid"
+    wait_until(lambda: pid_file.exists() and pid_file.read_text(), "the command", START_MOST_S)
+    worker.send_signal(number)
+    require_end_of(int(pid_file.read_text()))
+
+
+def test_command_in_its_own_session_survives_its_job(shop: Shop) -> None:
+    command = command_of_failed_job(shop, [], {"start_new_session": True}, "time limit")
     assert is_running(command)
     os.kill(command, signal.SIGKILL)
-    [warning] = [line for line in log.splitlines() if "timeout --foreground" in line]
-    assert f"(pid {command})" in warning
-
-
-@pytest.mark.parametrize(
-    ("prefix", "options"),
-    [(["timeout", "--foreground", "600"], {}), ([], {"start_new_session": True})],
-    ids=["killed with the job", "setsid"],
-)
-def test_command_that_follows_the_remedy_is_not_logged(shop: Shop, prefix, options) -> None:
-    log, command = log_after_failed_job(shop, prefix, options, "time limit")
-    if options:
-        os.kill(command, signal.SIGKILL)
-    wait_until(lambda: not is_running(command), "the end of the command")
-    assert "timeout --foreground" not in log
 
 
 def test_forced_exit_misses_no_process_that_starts_during_the_scan(tmp_path) -> None:
