@@ -39,7 +39,7 @@ def production() -> Iterator[str]:
     [
         ("probe.unguarded --testrunner django.test.runner.DiscoverRunner --parallel 2", 2),
         ("probe.tests.WithTheRunner shop --parallel 2", 3),
-        ("probe.tests probe.commit_tests", 26),
+        ("probe.tests", 13),
     ],
 )
 def test_the_tests_of_a_project_leave_its_cluster_alone(

@@ -1,9 +1,7 @@
 """Tasks that are enqueued in a transaction, without the outbox."""
 
-from unittest import mock
-
 from django.conf import settings
-from django.db import connections, transaction
+from django.db import transaction
 from django.test import TestCase, TransactionTestCase, override_settings
 from simpul.django.task_api import exceptions
 from simpul.django.testing import SimpulMixin
@@ -11,9 +9,13 @@ from simpul.errors import TopicPaused
 
 from probe import tasks
 
+BACKEND = {**settings.TASKS["default"], "OPTIONS": {}}
+
 
 class Rules(SimpulMixin):
     """They hold with real commits, and inside the transaction of a TestCase."""
+
+    databases = frozenset({"default", "other"})
 
     def ran(self):
         tasks.ran.clear()
@@ -31,6 +33,15 @@ class Rules(SimpulMixin):
         tasks.note.enqueue("outside")
         self.assertEqual(self.ran(), ["committed", "outside"])
 
+    def test_task_waits_for_the_transactions_of_all_databases(self):
+        for is_rolled_back in (False, True):
+            with transaction.atomic("other"):
+                with transaction.atomic():
+                    tasks.note.enqueue("both")
+                self.assertEqual(self.ran(), [])
+                transaction.set_rollback(is_rolled_back, "other")
+            self.assertEqual(self.ran(), [] if is_rolled_back else ["both"])
+
     def test_task_has_a_result_after_the_commit(self):
         with transaction.atomic():
             result = tasks.note.enqueue("committed")
@@ -46,12 +57,13 @@ class Rules(SimpulMixin):
             tasks.note.enqueue("x" * 2**20)
 
     def test_task_is_published_at_once_without_enqueue_on_commit(self):
-        at_once = {"default": {**settings.TASKS["default"], "ENQUEUE_ON_COMMIT": False}}
+        at_once = {"default": {**BACKEND, "ENQUEUE_ON_COMMIT": False}}
         with override_settings(TASKS=at_once), transaction.atomic():
             tasks.note.enqueue("early")
             self.assertEqual(self.ran(), ["early"])
 
 
+@override_settings(TASKS={"default": BACKEND})
 class InTestCase(Rules, TestCase):
     @classmethod
     def setUpTestData(cls):
@@ -65,21 +77,8 @@ class InTestCase(Rules, TestCase):
         self.assertEqual(self.ran(), ["directly", "from a hook"])
 
 
+@override_settings(TASKS={"default": BACKEND})
 class WithCommits(Rules, TransactionTestCase):
-    def test_task_waits_for_the_transactions_of_all_databases(self):
-        other = connections["default"].copy("other")
-        self.addCleanup(other.close)
-        with mock.patch.dict(connections.settings, other=other.settings_dict):
-            connections["other"] = other
-            self.addCleanup(connections.__delitem__, "other")
-            for is_rolled_back in (False, True):
-                with mock.patch.object(type(self), "databases", {"default", "other"}), transaction.atomic("other"):
-                    with transaction.atomic():
-                        tasks.note.enqueue("both")
-                    self.assertEqual(self.ran(), [])
-                    transaction.set_rollback(is_rolled_back, "other")
-                self.assertEqual(self.ran(), [] if is_rolled_back else ["both"])
-
     def test_refusal_at_the_commit_says_that_the_transaction_has_committed(self):
         self.simpul.topic("django:default").pause()
         with self.assertRaises(TopicPaused) as raised, transaction.atomic():
