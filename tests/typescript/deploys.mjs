@@ -226,11 +226,11 @@ test("a child in a saga waits for a worker that knows its task", async (t) => {
 
 for (const [title, in_saga, now_ms, isPostponed] of [
   ["in a saga is postponed within an hour of its enqueueing", true, 3_604_000, true],
-  ["in a saga uses an attempt after that hour", true, 3_605_000, false],
-  ["that has only released cleanups uses an attempt", true, undefined, false],
-  ["outside a saga uses an attempt", undefined, 5_000, false],
+  ["in a saga is not postponed after that hour", true, 3_605_000, false],
+  ["outside a saga is postponed within that hour", undefined, 3_604_000, true],
+  ["outside a saga is not postponed after that hour", undefined, 3_605_000, false],
 ]) {
-  test(`a child with an unknown task ${title}`, async (t) => {
+  test(`a job with an unknown task ${title}`, async (t) => {
     const deliveries = [{ id: "a", receipt: "r", attempt: 1, message: { ts: 5, data: { task: "new", args: [] } } }];
     const { address, requests } = await mockNode(t, ({ path, body }) => {
       if (path === "/queue/consume" && deliveries.length > 0) return [200, deliveries.pop()];
@@ -240,8 +240,8 @@ for (const [title, in_saga, now_ms, isPostponed] of [
     client(t, { urls: address })
       .sp.tasks("t")
       .worker({ old() {} });
-    const nack = () => requests.find(({ path }) => path === "/queue/nack");
-    await until(nack);
-    assert.equal(nack().body.count_attempt === false, isPostponed);
+    const ending = () => requests.find(({ path }) => ["/queue/nack", "/queue/bury"].includes(path));
+    await until(ending);
+    assert.equal(ending().body.count_attempt === false, isPostponed);
   });
 }

@@ -53,7 +53,7 @@ test("a repeated sleep that nobody awaits does not end the process, but other re
   assert.equal(printed, "another error");
 });
 
-test("with eagerTimeouts, an escalation beside a wait pages everybody", async (t) => {
+test("an escalation beside a wait pages everybody", async (t) => {
   const { sp, log } = client(t);
   const tasks = sp.tasks(`incidents ${process.pid}`, KEEP);
   async function escalate({ waitFor }) {
@@ -61,7 +61,7 @@ test("with eagerTimeouts, an escalation beside a wait pages everybody", async (t
     return "paged all";
   }
   const run = () => Promise.race([currentJob().waitFor("resolved"), escalate(currentJob())]);
-  tasks.worker({ run }, { eagerTimeouts: true });
+  tasks.worker({ run });
   const job = await tasks.enqueue("run", []);
   assert.deepEqual([await job.result(), log.warnings], ["paged all", []]);
 });
@@ -132,13 +132,6 @@ test("a branch gets a free permit of a semaphore that the job holds across a wai
     return withPermit(() => Promise.race([waitFor("cancel"), withPermit(() => step("ship", () => "shipped"))]));
   });
   assert.equal(await job.result(), "shipped");
-});
-
-test("eagerTimeouts refuses a value that is not a boolean", (t) => {
-  const tasks = client(t).sp.tasks("incidents");
-  for (const eagerTimeouts of ["false", 30_000]) {
-    assert.throws(() => tasks.worker({ page() {} }, { eagerTimeouts }), /eagerTimeouts: expected true or false/);
-  }
 });
 
 test("a wait whose computed timeout is negative replays its signal, and a new one times out", async (t) => {

@@ -266,37 +266,6 @@ test("a step that is skipped after a cancel logs a warning that names onFailure"
   assert.equal(warningsOf(log, /step "release" did not run.*onFailure/).length, 1);
 });
 
-for (const [title, count, program] of [
-  ["rethrows", 1, (ship, other) => ship().catch((error) => other().then(() => fail(error)))],
-  ["throws another error", 1, (ship, other) => ship().catch(() => other().then(() => fail()))],
-  ["completes", 0, (ship, other) => ship().catch(other)],
-  ["has concurrent steps", 0, (ship, other) => Promise.all([ship(), other()])],
-  [
-    "repeats the step",
-    0,
-    (ship, other) =>
-      ship().catch(() =>
-        other()
-          .then(ship)
-          .then(() => fail()),
-      ),
-  ],
-  ["fails in a later step", 0, (ship, other, step) => ship().catch(() => other().then(() => step("later", fail)))],
-]) {
-  test(`a job that ${title} after an unstored error logs ${count} warnings that name retrying`, async (t) => {
-    const ship = failingOnce(1);
-    const { job, log } = await durable(t, ({ step }) =>
-      program(
-        () => step("ship", ship),
-        () => step("refund", () => 1),
-        step,
-      ),
-    );
-    await job.result();
-    assert.equal(warningsOf(log, /"refund" after an error of its step "ship".*retrying/).length, count);
-  });
-}
-
 for (const [feature, path, use] of [
   ["retrying", "/queue/fail-step", (job) => job.retrying().step("a", fail)],
   ["children", "/queue/children", (job, call) => job.child("a", call)],
@@ -358,23 +327,6 @@ test("a cleanup gets the result of a job with the key of its job's parent", asyn
   });
   await tasks.enqueue("order", [], { key: "customer" });
   await until(() => events.includes("noted"));
-});
-
-test("a job that enqueues its own id on its own topic gets a warning, and other duplicates get none", async (t) => {
-  const { sp, log, tasks, job } = await durable(t, async ({ id, step }) => {
-    const twice = (id) => range(2).map(() => ({ args: [], id, delayMs: HOUR_MS }));
-    await tasks.enqueueMany("run", twice("next"));
-    await sp.tasks(`other ${tasks.topic.name}`).enqueueMany("run", twice(id));
-    await tasks.enqueue("run", [], { id });
-    await step("next", async () => void (await tasks.enqueueMany("run", [{ args: [], id }])));
-  });
-  await job.result();
-  await tasks.enqueue("run", [], { id: job.id });
-  const warning = `Job "${job.id}" of ${tasks.topic.name} enqueued its own id`;
-  assert.deepEqual(
-    log.warnings.map((line) => line.slice(0, warning.length)),
-    [warning, warning],
-  );
 });
 
 test("children with their parent's key run if the topic frees the slots of waiting jobs", async (t) => {

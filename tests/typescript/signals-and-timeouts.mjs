@@ -164,24 +164,3 @@ test("a suspension releases the lock of a timed-out function that ignores its si
   await stopsAt("go");
   assert.equal(await sp.withLock("ignored", { waitMs: HANG_MS }, () => "free"), "free");
 });
-
-for (const [title, holdsCleanup, charge, warnings] of [
-  ["a saga warns if it is suspended while a timed-out attempt still runs", true, () => NEVER, 1],
-  ["a saga whose timed-out attempt has stopped does not warn", true, ({ signal }) => once(signal, "abort"), 0],
-  ["a job outside a saga does not warn of its timed-out attempt", false, () => NEVER, 0],
-]) {
-  for (const pause of ["wait", "backoff"]) {
-    test(`${title}, in a ${pause}`, async (t) => {
-      const { job, tasks, worker, log } = await durable(t, async ({ onFailure, retrying, waitFor }) => {
-        if (holdsCleanup) await onFailure("refund", tasks.call("refund", []));
-        await retrying({ attempts: pause === "wait" ? 1 : 2, timeoutMs: 1, backoffMs: HOUR_MS })
-          .step("charge", charge)
-          .catch(() => waitFor("approved"));
-      });
-      await until(async () => (await job.status()).state === "delayed");
-      await worker.stop();
-      const late = log.warnings.filter((line) => /timed-out attempt of its step "charge".*leave a record/.test(line));
-      assert.equal(late.length, warnings);
-    });
-  }
-}

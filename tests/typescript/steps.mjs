@@ -82,11 +82,14 @@ test("a failed run stores its running steps and their nested ones first, and beg
 
 test("a job that returns stores the step that it did not await, and reports the one that it cannot run", async (t) => {
   const context = await durable(t, ({ step }) => {
-    void step("first", () => roundTrips(context)).then(() => step("second", assert.fail));
+    step("first", () => roundTrips(context))
+      .then(() => step("second", assert.fail))
+      .catch(({ code }) => context.events.push(code));
     return 1;
   });
   assert.equal(await context.job.result(), 1);
-  assert.deepEqual(await context.steps(), { first: "done" });
+  await until(() => context.events.length > 0);
+  assert.deepEqual([await context.steps(), context.events], [{ first: "done" }, ["job_suspended"]]);
   assert.match(context.log.warnings.join(), /step "second" did not run, because the job's function had returned/);
 });
 
@@ -454,7 +457,7 @@ for (const ending of ["returned", "failed"]) {
   });
 }
 
-test("Promise.all of waits gets every signal, and a deferred timeout logs one warning", async (t) => {
+test("Promise.all of waits gets every signal", async (t) => {
   const { job, log, stopsAt } = await durable(t, ({ waitFor }) =>
     Promise.all(["a", "b", "c"].map((name) => waitFor(name, { timeoutMs: 600_000 }))),
   );
@@ -464,8 +467,7 @@ test("Promise.all of waits gets every signal, and a deferred timeout logs one wa
   await stopsAt("b");
   await job.signal("b", 2);
   assert.deepEqual(await job.result(), [1, 2, 3]);
-  assert.equal(log.warnings.length, 1);
-  assert.match(log.warnings[0], /starts the timeout of its wait "b" only when.*Promise.race/);
+  assert.deepEqual(log.warnings, []);
 });
 
 test("a loop of races calls the losing wait again", async (t) => {

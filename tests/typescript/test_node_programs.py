@@ -17,6 +17,8 @@ SUITES = [
     "intent-warnings.mjs",
     "topic-workers.mjs",
     "large-integers.mjs",
+    "caught-steps.mjs",
+    "step-endings.mjs",
 ]
 
 
@@ -24,7 +26,8 @@ SUITES = [
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     made = tmp_path_factory.mktemp("program")
     install_unbundled(made)
-    (made / "node_modules/superjson").symlink_to(SOURCES / "node_modules/superjson")
+    for library in ("superjson", "p-limit", "p-queue"):
+        (made / "node_modules" / library).symlink_to(SOURCES / "node_modules" / library)
     for name in ("helpers.mjs", *SUITES):
         shutil.copy(Path(__file__).with_name(name), made)
     return made

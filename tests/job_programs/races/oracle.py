@@ -1,7 +1,7 @@
 """Runs a program once, without suspension.
 
-When nothing else can run, the job waits for all its open calls: its sleeps start, and each wait can get its signal. A
-wait's timeout starts when the sleeps and waits before it have ended. Outcomes return one at a time.
+When nothing else can run, the job waits for all its open calls: its sleeps and timeouts start, and each wait can get
+its signal. Outcomes return one at a time.
 """
 
 import asyncio
@@ -134,10 +134,8 @@ class _Job:
             self._end(first)
 
     def _start_timers(self) -> None:
-        first_pause = next((call for call in self._calls if call.kind in ("sleep", "wait")), None)
         for call in self._calls:
-            if call.kind != "wait" or call is first_pause:
-                call.ends_at = min(call.ends_at, self._now + call.hours)
+            call.ends_at = min(call.ends_at, self._now + call.hours)
 
     def _sent_at(self, signal: str) -> float:
         return self._program.signals.get(signal, math.inf)

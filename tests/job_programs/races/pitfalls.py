@@ -40,7 +40,7 @@ def with_pitfall(program: Program, seed: int) -> Program:
     """Consecutive seeds cycle through the pitfalls. Each runs beside the losers of the races before it."""
     operations, warning = _PITFALLS[seed % len(_PITFALLS)]
     if warning in (UNREAD, SECOND_READER):
-        position = len(program.body)  # in the last run; and calls that never end would defer later timeouts
+        position = len(program.body)  # in the last run
     elif warning in (UNSTORED_SEND, None):
         position = 0  # beside another branch, timing would decide when a request or a lock call returns
     else:

@@ -139,7 +139,7 @@ for (const [name, errorClass] of Object.entries({ SimpulError, StepFailed, JobFa
   Object.defineProperty(errorClass.prototype, brand, { value: true });
   Object.defineProperty(errorClass, Symbol.hasInstance, {
     value(this: unknown, value: unknown): boolean {
-      if (this !== errorClass) return Function.prototype[Symbol.hasInstance].call(this, value); // a subclass
+      if (this !== errorClass) return Error[Symbol.hasInstance].call(this, value); // a subclass
       return typeof value === "object" && value !== null && brand in value;
     },
   });

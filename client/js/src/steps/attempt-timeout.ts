@@ -2,7 +2,6 @@
 
 import { after, clearTimeout, now } from "../common/clock";
 import { allowManyListeners } from "../common/listeners";
-import type { Logger } from "../common/log";
 import type { Scope } from "../common/scope";
 import type { StepAttempt } from "../tasks/message";
 import type { Run } from "./run";
@@ -16,7 +15,6 @@ export async function withTimeout(
   attempt: Scope,
   timeoutMs: number,
   work: (attempt: StepAttempt) => unknown,
-  log: Logger,
 ): Promise<unknown> {
   const jobSignal = run.owner.message.signal;
   jobSignal.throwIfAborted();
@@ -27,7 +25,6 @@ export async function withTimeout(
     clearTimeout(timer);
     controller.abort(jobSignal.reason);
   };
-  const onInterruptedAfterTimeout = () => warnIfSagaIsSuspended(run, attempt, log);
   allowManyListeners(jobSignal); // each concurrent step adds a listener
   jobSignal.addEventListener("abort", onInterrupted);
   run.attemptTimeouts ??= new Map();
@@ -38,15 +35,11 @@ export async function withTimeout(
         const error = new Error(`The attempt did not end within its timeout of ${timeoutMs} ms.`);
         error.name = "TimeoutError";
         run.onAttemptTimedOut(attempt, error);
-        jobSignal.addEventListener("abort", onInterruptedAfterTimeout);
         reject(error);
         controller.abort(error);
       });
       const working = new Promise((settle) => settle(attempt.enter(() => work({ signal: controller.signal }))));
-      void working.then(resolve, reject).then(() => {
-        jobSignal.removeEventListener("abort", onInterruptedAfterTimeout);
-        attempt.close();
-      });
+      void working.then(resolve, reject).then(() => attempt.close());
     });
   } finally {
     run.attemptTimeouts.delete(attempt);
@@ -54,16 +47,4 @@ export async function withTimeout(
     clearTimeout(timer);
     jobSignal.removeEventListener("abort", onInterrupted);
   }
-}
-
-/** A suspended job has no worker that could hold back its cleanups until the attempt has ended. */
-function warnIfSagaIsSuspended(run: Run, attempt: Scope, log: Logger): void {
-  const { label, message, isInSaga } = run.owner;
-  if (!run.suspension || attempt.isBlocked || !(isInSaga || run.pitfalls?.hasCleanup)) return;
-  log.warnOnce(
-    `${label} is suspended while a timed-out attempt of its step "${attempt.name}" still runs, so that attempt may ` +
-      "have its effect after a cleanup. Pass the step's signal to its calls, and let the cleanup leave a record " +
-      "that makes a late step do nothing.",
-    `late attempt of ${message.task} in ${message.topic}`,
-  );
 }

@@ -1,6 +1,7 @@
 /** Warns of a journal that grows towards its limit, because the step that exceeds it fails after its work is done. */
 
 import type { Schemas } from "../common/api";
+import { stringifyJson } from "../common/large-integers";
 import type { Logger } from "../common/log";
 import type { RunOwner } from "./run";
 
@@ -23,7 +24,7 @@ export class JournalSize {
   }
 
   addStored(name: string, value: unknown): void {
-    this.add(name, Buffer.byteLength(JSON.stringify(value) ?? ""));
+    this.add(name, value === undefined ? 0 : Buffer.byteLength(stringifyJson(value)));
   }
 
   add(name: string, valueBytes: number): void {

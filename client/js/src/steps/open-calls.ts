@@ -124,12 +124,8 @@ export class OpenCalls {
     return this.pauses.filter(({ scope }) => !scope.phaseOutcome).map(({ pause }) => pause);
   }
 
-  /** A call that has outlived its step must not defer a timeout, because no replay makes that call. */
   private firstPause(): Pause | undefined {
-    const first =
-      this.pauses.find(({ pause, scope }) => isSleepOrWait(pause) && !hasOutlivedStep(scope)) ??
-      this.pauses.find(({ pause }) => isSleepOrWait(pause)) ??
-      this.pauses[0];
+    const first = this.pauses.find(({ pause }) => isSleepOrWait(pause)) ?? this.pauses[0];
     return first?.pause;
   }
 
@@ -146,8 +142,4 @@ export class OpenCalls {
     await (this.suspending = request.catch(() => {}).then(() => (this.suspending = undefined)));
     return request;
   }
-}
-
-function hasOutlivedStep(call: Scope): boolean {
-  return call.path.some(({ kind, isClosed }) => kind === "step" && isClosed);
 }

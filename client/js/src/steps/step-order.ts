@@ -5,6 +5,7 @@
 
 import { after, setImmediate } from "../common/clock";
 import { Condition } from "../common/condition";
+import type { Scope } from "../common/scope";
 import type { BusyLocks } from "./busy-locks";
 
 const POLL_MS = 2;
@@ -19,12 +20,17 @@ interface Outcome {
 
 export class StepOrder {
   returnedCount = 0;
+  /** Whether the code that runs now continues from an outcome. It is known only while other calls are open. */
+  isResuming = false;
   /** Sorted by position. */
   private readonly waiting: Outcome[] = [];
   private readonly emptied = new Condition();
   private lastReplayed = -1;
 
-  constructor(private readonly locks: BusyLocks) {}
+  constructor(
+    private readonly root: Scope,
+    private readonly locks: BusyLocks,
+  ) {}
 
   /** Calls `resume` after the waiting steps that have an earlier position. */
   add(position: number, resume: () => void, replayedKind?: string): void {
@@ -65,7 +71,14 @@ export class StepOrder {
     this.returnedCount++;
     this.locks.onOutcome();
     resume();
+    if (this.root.open.size > 1) this.markContinuation();
     if (this.waiting.length > 0) setImmediate(() => this.resumeFirst());
     else this.emptied.notify();
+  }
+
+  /** A tick that a microtask requests begins when no microtask is left. */
+  private markContinuation(): void {
+    this.isResuming = true;
+    void Promise.resolve().then(() => process.nextTick(() => (this.isResuming = false)));
   }
 }

@@ -5,11 +5,6 @@ import type { Journal, OpenCall, Pause, Step } from "./journal";
 import type { Run } from "./run";
 
 export const TIME_LIMIT_SHARE = 0.1;
-const TIMEOUT_ADVICE =
-  "To start it at once, give the worker { eagerTimeouts: true }. " +
-  "For a common deadline, use Promise.race([Promise.all(waits), job.sleep(…)]). " +
-  "The loser of an earlier race may never end: write that race as one waitForAny(). " +
-  "If the timeout should start late, await the earlier calls first.";
 
 export class Suspender {
   private hasEndedCall = false;
@@ -30,15 +25,12 @@ export class Suspender {
     if (calls.length > 0 && pauses.length > 1) this.journal.concurrentWaits = true;
 
     const others = this.journal.concurrentWaits ? calls.filter((call) => call !== first) : undefined;
-    const unstarted = others?.find((call) => this.hasUnstartedTimeout(call));
-    const isEager = this.run.settings.eagerTimeouts && unstarted !== undefined;
-    const step = await this.journal.suspend(first, others, { prefer, eager_timeouts: isEager || undefined });
+    const step = await this.journal.suspend(first, others, prefer);
     if (step) {
       this.hasEndedCall = true;
       return step;
     }
-    if (unstarted && !isEager) this.warnOfDeferredTimeout(first, unstarted);
-    if (!isEager && this.awaitsOnlySignals(first, pauses)) this.warnOfAbandonedStep();
+    if (pauses.every(awaitsOnlySignal)) this.warnOfAbandonedStep();
     this.warnOfUnacquiredLock();
     this.warnOfUnstoredSend();
     this.run.suspend({});
@@ -50,15 +42,6 @@ export class Suspender {
     if (!this.journal.concurrentWaits || !this.hasEndedCall || !this.run.hasUsedTimeLimit(TIME_LIMIT_SHARE))
       return false;
     return pauses.some(({ kind, name }) => kind === "sleep" && this.journal.hasStartedTimer(name));
-  }
-
-  private hasUnstartedTimeout({ kind, name, duration_ms }: OpenCall): boolean {
-    return kind === "wait" && duration_ms !== undefined && !this.journal.hasStartedTimer(name);
-  }
-
-  private awaitsOnlySignals(first: Pause, pauses: Pause[]): boolean {
-    if (first.duration_ms !== undefined) return false;
-    return pauses.every(({ kind, name }) => kind === "wait" && !this.journal.hasStartedTimer(name));
   }
 
   private warnOfUnacquiredLock(): void {
@@ -91,18 +74,14 @@ export class Suspender {
     );
   }
 
-  private warnOfDeferredTimeout(first: Pause, deferred: OpenCall): void {
-    this.warn(
-      "deferred timeout",
-      `starts the timeout of its wait "${deferred.name}" only when the sleeps and waits that it called before have ` +
-        `ended, such as "${first.name}". ${TIMEOUT_ADVICE}`,
-    );
-  }
-
   private warn(mistake: string, text: string): void {
     const { label, message } = this.run.owner;
     this.log.warnOnce(`${label} ${text}`, `${mistake} of ${message.task} in ${message.topic}`);
   }
+}
+
+function awaitsOnlySignal({ kind, duration_ms }: Pause): boolean {
+  return kind === "wait" && duration_ms === undefined;
 }
 
 export function isSleepOrWait(pause: Pause): pause is OpenCall {

@@ -1,0 +1,302 @@
+// A job stays on the branch that it took after a step failed or lost a race. test_node_programs.py runs this.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setTimeout as timer } from "node:timers/promises";
+
+import pLimit from "p-limit";
+import { Reject, Retry, SimpulError } from "simpul";
+
+import { durable, gate, HANG_MS, range, shorten, until } from "./helpers.mjs";
+
+class ApiError extends Error {}
+class Declined extends ApiError {
+  status = 402;
+  get isFinal() {
+    return this.status < 500;
+  }
+  advice() {
+    return `status ${this.status}`;
+  }
+}
+
+/** A shop whose ledger has each effect. The first calls of `flaky` throw. */
+function shop(error = new Error("down"), failures = 1) {
+  const ledger = [];
+  const effect = (name) => () => (ledger.push(name), name);
+  const flaky = (name) => () => (failures-- > 0 ? Promise.reject(error) : effect(name)());
+  return { ledger, effect, flaky };
+}
+
+/** Makes the job run again from its top. */
+const suspend = ({ sleep }) => sleep("nap", 30);
+const rethrow = (error) => Promise.reject(error);
+
+for (const [title, react] of Object.entries({
+  "a step": (job, refund) => job.step("refund", refund),
+  "a step after other work": (job, refund) => timer(5).then(() => job.step("refund", refund)),
+  "a sleep": (job, refund) => job.sleep("wait", 30).then(() => job.step("refund", refund)),
+  "a child": (job, _, tasks) => job.child("refund", tasks.call("refund", [])),
+})) {
+  test(`a failed step is not run again after its handler has called ${title}`, async (t) => {
+    const { ledger, effect, flaky } = shop();
+    const run = async (job) => {
+      await job.step("ship", flaky("ship")).catch(() => react(job, effect("refund"), tasks));
+      await suspend(job);
+    };
+    const { job, tasks, log, steps } = await durable(t, run, { refund: effect("refund") });
+    await job.result();
+    assert.deepEqual([ledger, log.warnings, Object.keys(await steps())[0]], [["refund"], [], "ship (failure 1)"]);
+  });
+}
+
+test("a failure inside another step, and that of a step with a long name, stay caught", async (t) => {
+  const { ledger, effect, flaky } = shop(new Error("down"), 2);
+  const { job } = await durable(t, async (job) => {
+    await job.step("é".repeat(256), flaky("long")).catch(() => job.step("fallback", effect("fallback")));
+    await job.step("outer", async () => {
+      await job.step("inner", flaky("inner")).catch(() => job.step("other", effect("other")));
+      await suspend(job);
+    });
+  });
+  await job.result();
+  assert.deepEqual(ledger, ["fallback", "other"]);
+});
+
+for (const [title, program] of Object.entries({
+  "rethrows it": (ship, note) => ship().catch((error) => note().then(() => rethrow(error))),
+  "wraps it": (ship, note) => ship().catch((cause) => note().then(() => rethrow(new Error("no", { cause })))),
+  "has a step in finally": (ship, note) => ship().finally(note),
+})) {
+  test(`a job that ${title} after a stored failure is a dead letter at once, and can be rerun`, async (t) => {
+    const { ledger, effect, flaky } = shop();
+    const { job, tasks } = await durable(t, ({ step }) =>
+      program(
+        () => step("ship", flaky("ship")),
+        () => step("note", effect("note")),
+      ),
+    );
+    await assert.rejects(job.result(), /after 1 attempt.*Rerun from "ship \(failure 1\)".*retrying.*Error: down/);
+    assert.deepEqual(ledger, ["note"]);
+    await tasks.topic.rerun([job.id], { step: "ship (failure 1)" });
+    assert.equal(await job.result(), "ship");
+  });
+}
+
+test("an uncounted Retry in the handler of a stored failure uses attempts", async (t) => {
+  const { flaky } = shop();
+  const { job } = await durable(t, ({ step }) =>
+    step("ship", flaky("ship")).catch(async () => {
+      await step("note", () => {});
+      throw new Retry("later", { countAttempt: false, delayMs: 1 });
+    }),
+  );
+  await assert.rejects(job.result(), /after 5 attempt.*ship \(failure 1\).*retrying/);
+});
+
+const inPool = (names, step, limit = pLimit(1)) => names.map((name) => limit(() => step(name)));
+const inTurn = async (names, step) => {
+  for (const name of names) await step(name);
+};
+
+for (const [title, program] of Object.entries({
+  "has no handler": (step) => step("flaky"),
+  "has a handler without steps": (step) => step("flaky").catch(rethrow),
+  "has siblings in Promise.all": (step) => Promise.all([step("flaky"), inTurn(["a", "b", "c"], step)]),
+  "has siblings in a pool": (step) => Promise.all(inPool(["a", "flaky", "b", "c"], step)),
+  "has siblings while its error passes a slow finally": (step) =>
+    Promise.all([step("flaky").finally(() => timer(20)), inTurn(range(9).map(String), step)]),
+  "awaits the step only after others": async (step) => {
+    const flaky = step("flaky");
+    Promise.prototype.then.call(flaky, undefined, () => {}); // the test runner reports unhandled rejections
+    await inTurn(["a", "b", "c"], step);
+    await flaky;
+  },
+  "calls the step again": (step) => step("flaky").catch(() => step("flaky")),
+})) {
+  test(`a job that ${title} keeps its retries`, async (t) => {
+    shorten(t, "steps/run", "BRIEF_WAIT_MS", HANG_MS);
+    const { ledger, effect, flaky } = shop(new Error("down"), 2);
+    const { job, steps } = await durable(t, ({ step }) =>
+      program((name) => step(name, name === "flaky" ? flaky(name) : effect(name))),
+    );
+    await job.result();
+    assert.deepEqual([ledger.includes("flaky"), new Set(ledger).size], [true, ledger.length]);
+    assert.doesNotMatch(Object.keys(await steps()).join(), /failure|overtaken/);
+  });
+}
+
+test("a loop of attempts and sleeps calls the step once in each round", async (t) => {
+  let calls = 0;
+  const { job, steps } = await durable(t, async ({ step, sleep }) => {
+    const charge = () => step("charge", () => assert.ok(++calls === 5));
+    for (let round = 0; ; round++) {
+      try {
+        return await charge()
+          .catch(charge)
+          .then(() => round);
+      } catch {
+        await sleep(`pause ${round}`, 30);
+      }
+    }
+  });
+  assert.deepEqual([await job.result(), calls], [2, 5]);
+  const names = ["charge (failure 1)", "pause 0", "charge (failure 2)", "pause 1", "charge"];
+  assert.deepEqual(Object.keys(await steps()), names);
+});
+
+test("a job whose earlier release stored the handler's step but no failure finishes", async (t) => {
+  const { ledger, effect, flaky } = shop();
+  const { job } = await durable(t, async (job) => {
+    if (job.attempt === 1) return job.step("refund", effect("refund")).then(() => assert.fail());
+    await job.step("ship", flaky("ship")).catch(() => job.step("refund", effect("refund")));
+    await suspend(job);
+  });
+  await job.result();
+  assert.deepEqual(ledger, ["refund"]);
+});
+
+/** What `examine` returns for the error of a step, in the first run and in a replay. */
+async function examined(t, error, examine) {
+  const context = await durable(t, async (job) => {
+    await job.step("ship", () => rethrow(error)).catch((caught) => context.events.push(examine(caught)));
+    if (context.events.length === 1) await job.step("note", () => {}).then(() => assert.fail());
+  });
+  await context.job.result();
+  return context;
+}
+
+const systemError = Object.assign(new Error("connect failed"), { code: "ECONNRESET", errno: -104 });
+class OwnReject extends Reject {}
+const Namesake = class Declined extends Error {};
+
+for (const [title, error, examine] of [
+  ["a subclass", new Declined("no"), (e) => [Declined, ApiError, Error, TypeError].map((type) => e instanceof type)],
+  ["a namesake of a subclass", new Declined("no"), (e) => e instanceof Namesake],
+  ["fields and methods", new Declined("no"), (e) => [e.status, e.isFinal, e instanceof Declined && e.advice(), `${e}`]],
+  ["a cause", new TypeError("fetch failed", { cause: systemError }), (e) => [e instanceof TypeError, e.cause.code]],
+  ["an AggregateError", new AggregateError([new Declined("no")]), (e) => e.errors.map((m) => m instanceof Declined)],
+  ["a DOMException", new DOMException("late", "TimeoutError"), (e) => [e instanceof DOMException, e.name, e.code]],
+  ["a SimpulError", new SimpulError("lock_busy", "Busy.", ""), (e) => [e instanceof SimpulError, e.code, e.message]],
+  ["a subclass of Reject", new OwnReject("no"), (e) => [e instanceof OwnReject, e instanceof Reject, e.name]],
+  [
+    "a response",
+    Object.assign(new Error("no"), { response: new Response("", { status: 429 }) }),
+    (e) => e.response.status,
+  ],
+  ["a string", "no", (e) => e],
+  ["a plain object", { code: 7, message: "no" }, (e) => [e, e instanceof Error]],
+]) {
+  test(`a replayed error with ${title} looks like the original`, async (t) => {
+    const { events } = await examined(t, error, examine);
+    assert.deepEqual(events, [examine(error), examine(error)]);
+  });
+}
+
+test("the hook on Error changes instanceof for no other value", async (t) => {
+  await examined(t, new Declined("no"), () => {});
+  assert.ok(Object.hasOwn(Error, Symbol.hasInstance));
+  for (const value of [new Declined(), new Namesake(), new Error(), {}, null, undefined, 1, "a", Declined]) {
+    for (const type of [Error, TypeError, Declined, Namesake, OwnReject, Declined.bind(null)]) {
+      assert.equal(value instanceof type, Function.prototype[Symbol.hasInstance].call(type, value));
+    }
+  }
+});
+
+const withSecrets = () =>
+  Object.assign(new Error("refused"), {
+    apiKey: "SECRET",
+    url: "https://user:SECRET@example.test",
+    config: { data: "SECRET" },
+    response: { status: 401, headers: { "set-cookie": "SECRET" }, data: { echo: "SECRET", pinToken: 424242 } },
+  });
+
+test("secrets on an error stay out of the journal", async (t) => {
+  const { job, events } = await examined(t, withSecrets(), ({ response }) => response.status);
+  assert.deepEqual(events, [401, 401]);
+  assert.doesNotMatch(JSON.stringify((await job.status()).journal), /SECRET|424242/);
+});
+
+function OldError() {}
+OldError.prototype = Object.create(Error.prototype, { constructor: { value: OldError } });
+
+for (const [title, error, isExpected, reason] of [
+  ["reads a field that is not kept", withSecrets(), (e) => e.url, /replayed without error\.url/],
+  ["tests a class that does not extend Error", new OldError(), (e) => e instanceof OldError, /without its class/],
+]) {
+  for (const holdsCleanup of [false, true]) {
+    test(`a replay that ${title} takes no other branch, and ${holdsCleanup ? "waits" : "fails"}`, async (t) => {
+      shorten(t, "steps/run", "BRIEF_WAIT_MS", 1);
+      const { ledger, effect } = shop();
+      const run = async (job) => {
+        if (holdsCleanup) await job.onFailure("undo", tasks.call("undo", []));
+        const branch = await job.step("ship", () => rethrow(error)).catch((e) => (isExpected(e) ? "a" : "b"));
+        await job.step(branch, effect(branch));
+        await suspend(job);
+      };
+      const { job, tasks } = await durable(t, run, { undo: effect("undo") });
+      if (holdsCleanup) await until(async () => reason.test((await job.status()).error));
+      else await assert.rejects(job.result(), reason);
+      assert.deepEqual(ledger, ["a"]);
+    });
+  }
+}
+
+/** Rejects after a time that begins when `started` resolves. */
+const deadline = (started) => started.then(() => timer(5)).then(() => rethrow(new RangeError("late")));
+
+for (const [title, race, ending] of [
+  ["succeeds later", (slow, late) => Promise.race([slow(), late]), (work) => work],
+  ["fails later", (slow, late) => Promise.race([slow(), late]), (work) => work.then(() => assert.fail())],
+  ["is inside a function", (slow, late) => Promise.race([(async () => [await slow()])(), late]), (work) => work],
+  [
+    "has a timeout wrapper",
+    (slow, late) => new Promise((resolve, reject) => (slow().then(resolve, reject), late.catch(reject))),
+    (work) => work,
+  ],
+]) {
+  test(`a step that loses a race against a timer and ${title} also loses in a replay`, async (t) => {
+    const [{ ledger, effect }, begun, decided] = [shop(), gate(), gate()];
+    const { job } = await durable(t, async (job) => {
+      const slow = () => job.step("quote", () => (begun.open(), ending(decided.opened)));
+      await job.step("before", () => {});
+      try {
+        await race(slow, deadline(begun.opened));
+        await job.step("accept", effect("accept"));
+      } catch (error) {
+        if (!(error instanceof RangeError)) throw error;
+        await job.step("decline", effect("decline"));
+        decided.open();
+      }
+      await suspend(job);
+    });
+    await job.result();
+    assert.deepEqual(ledger, ["decline"]);
+  });
+}
+
+test("steps that overlap without a race get no further entries", async (t) => {
+  const last = gate();
+  const { job, steps } = await durable(t, ({ step }) => {
+    const limit = pLimit(9);
+    const later = (ms, call) => timer(ms).then(call);
+    return Promise.all([
+      step("slow", () => last.opened),
+      later(5, () => step("a", () => {})).then(() => later(1, () => limit(() => step("b", last.open)))),
+    ]);
+  });
+  await job.result();
+  assert.deepEqual(Object.keys(await steps()).sort(), ["a", "b", "slow"]);
+});
+
+test("a step that has lost a race continues if a deploy has removed that race", async (t) => {
+  shorten(t, "steps/lost-races", "REPLAY_MARGIN_MS", 1);
+  const decided = gate();
+  const { job } = await durable(t, async ({ step, attempt }) => {
+    const quote = step("quote", () => decided.opened);
+    if (attempt > 1) return quote;
+    await Promise.race([quote, timer(5)]);
+    await step("decline", () => decided.open(7));
+    assert.fail();
+  });
+  assert.equal(await job.result(), 7);
+});
