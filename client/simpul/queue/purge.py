@@ -26,19 +26,22 @@ class Purge:
         self.inflight: list[str] = []
         """Those of the ids that stay because they are in flight."""
 
-    def run(
-        self, state: RestingState, ids: Sequence[str] | None, group: str | None, *, only_dead_ids: bool = False
-    ) -> Flow[int]:
-        """Returns how many messages were removed. `state` does not apply to `ids` or a `group`."""
-        check_state(state, RestingState)
+    def run(self, state: RestingState | None, ids: Sequence[str] | None, group: str | None) -> Flow[int]:
+        """Returns how many messages were removed. A `state` narrows `ids`. With no selector, it removes ready ones."""
+        if state is not None:
+            check_state(state, RestingState)
+        if group is not None and state not in (None, "dead"):
+            raise TypeError(f"purge: a group has only dead letters, so leave out the state {state!r}")
         if ids is not None and group is not None:
             raise TypeError("purge: give ids or a group")
         try:
-            if ids is None:
-                yield from self._remove(state if group is None else None, None, group)
+            if group is not None:
+                yield from self._remove(None, None, group)
+            elif ids is None:
+                yield from self._remove(state or "ready", None, None)
             else:
                 for part in parts_of(ids):
-                    yield from self._remove("dead" if only_dead_ids else None, part, None)
+                    yield from self._remove(state, part, None)
         except SimpulError as error:
             add_progress(error, "purged", self._purged)
             raise

@@ -18,7 +18,7 @@
 -- Retry: read-only
 local Clock = require("lib.clock")
 local Limits = require("limits")
-local Job = require("queue.lib.jobs.job")
+local MessageState = require("queue.lib.jobs.message_state")
 local Journal = require("queue.lib.steps.journal")
 local Message = require("queue.lib.storage.message")
 local ReadBudget = require("queue.lib.storage.read_budget")
@@ -29,6 +29,8 @@ local SharedPayloads = require("queue.lib.storage.shared_payloads")
 local offset, limit = tonumber(ARGV.offset), math.min(ARGV.limit, Limits.peek_max)
 local scan_max, no_next_page = 10000, -1
 local timed_sets = { delayed = KEYS.delayed, inflight = KEYS.inflight, dead = KEYS.dead }
+local queue =
+  { messages = KEYS.messages, expiring = KEYS.expiring, delayed = KEYS.delayed, inflight = KEYS.inflight, dead = KEYS.dead }
 
 -- Returns `count` ids of the ready list, after the first `past`. A removed message leaves its id in the list, with a tombstone
 -- in KEYS.removed. Such an id is returned as "", so that offsets stay valid.
@@ -103,21 +105,6 @@ local function finished_ids_and_times()
   return ids_and_times(KEYS.expiring, first_rank + offset, count, Scores.finished_band)
 end
 
--- Returns the state of a message, and its time if that state has one.
-local function locate(id)
-  if Job.is_finished(KEYS.messages, id) then
-    local score = redis.call("ZSCORE", KEYS.expiring, id)
-    return "finished", score and score - Scores.finished_band or 0
-  end
-  for _, state in ipairs({ "delayed", "inflight", "dead" }) do
-    local score = redis.call("ZSCORE", timed_sets[state], id)
-    if score then
-      return state, tonumber(score)
-    end
-  end
-  return redis.call("HEXISTS", KEYS.messages, Record.member_field .. id) == 1 and "waiting" or "ready"
-end
-
 -- Find the ids of the page.
 local has_ids = ARGV.ids ~= ""
 local ids
@@ -141,7 +128,7 @@ local bytes = 0
 for number, id in ipairs(ids) do
   local state, at_ms = ARGV.state, times[number]
   if has_ids then
-    state, at_ms = locate(id)
+    state, at_ms = MessageState.of(queue, id)
   end
   local record, delivered, reason, traceback, job = unpack(redis.call(
     "HMGET", KEYS.messages, id, Record.delivery_field .. id, Record.reason_field .. id, Record.traceback_field .. id,

@@ -5,13 +5,12 @@
 --   state?: ready, delayed, waiting, dead or finished = remove the messages in this state; topic = remove the whole topic;
 --     empty = remove the messages with the given ids
 --   is_forced?: 1 = remove the topic even while messages are in flight, empty = refuse that
---   id?+: id of a message, empty = all in the state. With the state dead, an id is removed only if it is a dead letter, which
---     includes one that has moved to or from another topic
+--   id?+: id of a message, empty = all in the state. With a state, an id is removed only if it is in that state. The
+--     state dead includes a dead letter that has moved to or from another topic
 -- Replies:
 --   OK removed more inflight?:array with_streams?:array: removed is the number of removed messages. more = 1 if the caller must
 --     call again. inflight has the given ids that stay because they are in flight. with_streams has the ids to pass to
 --     queue.drop_streams
---   FIELD_INVALID field:text: refused: ids are given with the state ready or waiting
 --   TOPIC_IN_USE why:text: refused: messages are in flight, or the topic has subscriptions, or it is a subscription that was
 --     not removed with queue.unsubscribe
 --   TOPIC_UNKNOWN: refused: the whole topic is to be removed, but there is none
@@ -25,6 +24,7 @@ local Limits = require("limits")
 local Ending = require("queue.lib.delivery.ending")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Job = require("queue.lib.jobs.job")
+local MessageState = require("queue.lib.jobs.message_state")
 local Due = require("queue.lib.storage.due")
 local Headers = require("queue.lib.storage.headers")
 local JobRecord = require("queue.lib.storage.job_record")
@@ -41,9 +41,6 @@ if early_reply then
 end
 local state, config = ARGV.state, queue.config
 local has_ids = (ARGV[FIRST.id] or "") ~= ""
-if has_ids and (state == "ready" or state == "waiting") then
-  return { FIELD_INVALID, "id" }
-end
 if state == "topic" then
   if config.subscriptions or (config.subscription and not config.is_leaving) then
     return { TOPIC_IN_USE, config.subscription and "subscription" or "subscriptions" }
@@ -135,9 +132,9 @@ local function is_moved_letter(id)
 end
 
 -- Decides what to do with one given id. Returns "remove", "inflight", "skip", or "undecided" if the read budget is used up.
--- Without a state, any message can be removed. With a state, only a dead letter can, and with the state dead also a moved one.
+-- Without a state, any message can be removed. With a state, only one in that state can, or a moved dead letter.
 local function verdict_on(id)
-  if state ~= "" and not redis.call("ZSCORE", queue.dead, id) then
+  if state ~= "" and MessageState.of(queue, id) ~= state then
     if state ~= "dead" then
       return "skip"
     elseif not ReadBudget.has_room(queue) then

@@ -71,7 +71,21 @@ def test_purge_of_dead_ids_leaves_a_job_that_was_redriven(sp: Simpul, node: Node
     topic.redrive(ids=["a"])
     done = queue("purge", topic.name, "--state", "dead", "--id", "a", "--id", "b", "--yes")
     assert (done.stdout, "1 id matched no dead letter" in done.stderr) == ("1\n", True)
-    assert topic.purge("dead", ids=["a"]) == 1, "the library does not narrow ids"
+    assert topic.purge("dead", ids=["a"]) == 0
+    assert "matched no delayed message" in queue("purge", topic.name, "--state", "delayed", "--id", "a", "--yes").stderr
+    assert topic.purge("ready", ids=["a"]) == 1
+
+
+def test_selectors_that_contradict_each_other_are_refused(sp: Simpul, node: NodeProcess, name) -> None:
+    topic = sp.topic(name())
+    for job_id in "ab":
+        bury(node, topic.name, job_id)
+    with pytest.raises(TypeError, match="a group has only dead letters"):
+        topic.purge("ready", group=topic.dead_groups().groups[0].group)
+    with pytest.raises(TypeError, match="max is below the number of ids"):
+        topic.redrive(1, ids=["a", "b"])
+    queue("redrive", topic.name, "--max", "1", "--id", "a", "--id", "b", code=2)
+    assert topic.status().dead == 2
 
 
 def test_purge_prompt_counts_the_waiting_messages(sp: Simpul, name) -> None:

@@ -106,7 +106,10 @@ def redrive(
     if sum(map(bool, (ids, reason, group is not None))) > 1:
         raise click.UsageError("give only one of --id, --reason and --group")
     source = topic_of(topic, subscription, url)
-    if group is not None and click.get_current_context().get_parameter_source("most") == ParameterSource.DEFAULT:
+    has_max = click.get_current_context().get_parameter_source("most") != ParameterSource.DEFAULT
+    if has_max and most < len(set(ids)):
+        raise click.UsageError("--max is below the number of ids: give only the ids to redrive")
+    if (ids or group is not None) and not has_max:
         most = sys.maxsize
     reports: list[Skipped] = []
     hints = PrintedHints(ids)
@@ -135,9 +138,7 @@ def redrive(
 @click.option(
     "--state",
     type=click.Choice(("ready", "delayed", "waiting", "dead", "finished"), case_sensitive=False),
-    default="ready",
-    show_default=True,
-    help="State of the messages. Only dead narrows --id.",
+    help="State of the messages. It narrows --id. Without --id or --group, the default is ready.",
 )
 @id_option
 @group_option
@@ -146,7 +147,7 @@ def redrive(
 @url_option
 def purge(
     topic: str,
-    state: RestingState,
+    state: RestingState | None,
     ids: tuple[str, ...],
     group: str | None,
     subscription: str | None,
@@ -168,21 +169,19 @@ def purge(
 
     if ids and group is not None:
         raise click.UsageError("give --id or --group, not both")
-    has_state = click.get_current_context().get_parameter_source("state") != ParameterSource.DEFAULT
-    if group is not None and has_state and state != "dead":
+    if group is not None and state not in (None, "dead"):
         raise click.UsageError(f"a --group has only dead letters: leave out --state {state}")
     source, hints = topic_of(topic, subscription, url), PrintedHints(ids)
-    if ids and has_state and state != "dead":
-        hints.warning(f"--state {state} does not narrow --id: these messages are removed in any state")
     if not yes:
         require_input()
         click.confirm(escaped(f"Remove {_describe_purge(source, state, ids, group)}?"), abort=True, err=True)
     requests = Purge(source, hints)
-    count = source._client._run(requests.run(state, ids or None, group, only_dead_ids=state == "dead"))
+    count = source._client._run(requests.run(state, ids or None, group))
     print_count(source, count, group, hints)
     if not ids and group is None:
         _report_remaining(source)
-    explain_unmatched_ids(ids, count + len(requests.inflight), "dead letter" if state == "dead" else "message")
+    noun = "dead letter" if state == "dead" else f"{state} message" if state else "message"
+    explain_unmatched_ids(ids, count + len(requests.inflight), noun)
     for message_id in requests.inflight:
         command = hints.command("cancel", topic=topic, subscription=subscription, ids=(message_id,))
         hints.warning(f"{message_id} is in flight, and stays. To end it: {command}")
@@ -197,11 +196,12 @@ def _status_if_allowed(source: Topic) -> TopicStatus | None:
         return None
 
 
-def _describe_purge(source: Topic, state: RestingState, ids: tuple[str, ...], group: str | None) -> str:
+def _describe_purge(source: Topic, state: RestingState | None, ids: tuple[str, ...], group: str | None) -> str:
     if group is not None:
         return f"the dead letters of {source.name} in group {group}"
     if ids:
-        return f"{', '.join(ids)} from {source.name}{', if dead' if state == 'dead' else ''}"
+        return f"{', '.join(ids)} from {source.name}{f', if {state}' if state else ''}"
+    state = state or "ready"
     selection = f"all messages of {source.name} that are {state}"
     status = _status_if_allowed(source)
     if status is None:

@@ -88,8 +88,8 @@ export async function purge(which, most = Infinity) {
   }
 }
 
-/** Leaves the letters that somebody has redriven since the page showed them. */
-const purgeDead = (which) => purge({ ...which, state: "dead" });
+/** Leaves a dead or finished job that runs again since the page showed it, as after a redrive or a rerun. */
+const purgeShown = (which, state) => purge(state === "dead" || state === "finished" ? { ...which, state } : which);
 
 /** For the id of each of the first delayed messages, or of those in `ids`: whether it is a job that waits in a step. */
 async function readSuspended(about, ids) {
@@ -153,7 +153,7 @@ export function ForSome({ about, state, ids, suffix = "", onDone }) {
   const shared = { onDone, disabled: !ids.length };
   return html`
     ${state === "delayed" && html`<${Action} label=${`Deliver${suffix} now`} question=${`Make ${them} ready now? ${KICK_LIMIT}`} run=${() => kick(about, ids)} ...${shared} />`}
-    ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?${removalNote(state)}`} run=${() => (state === "dead" ? purgeDead(which) : purge(which))} ...${shared} />`}`;
+    ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?${removalNote(state)}`} run=${() => purgeShown(which, state)} ...${shared} />`}`;
 }
 
 /** `counts`: of the topic's messages by state. `letters`: the moved letters that the page shows. */

@@ -37,11 +37,12 @@ def test_purge_by_state_removes_only_messages_in_that_state(run: Runner, state: 
     assert run.ack(receipt) == ["ok"]
 
 
-@pytest.mark.parametrize("state", ["ready", "waiting"])
-def test_purge_with_an_id_refuses_to_remove_a_whole_state(run: Runner, state: str) -> None:
+@pytest.mark.parametrize("state", ["ready", "delayed", "waiting", "dead"])
+def test_purge_of_ids_with_a_state_removes_only_those_in_that_state(run: Runner, state: str) -> None:
     fill(run)
     before = states(run)
-    assert (run.purge(state, "ready1").code, states(run)) == ("field_invalid", before)
+    assert run.purge(state, "dead1", "fly1", "ready1", "late1", "wait1", "none").fields == [1, 0]
+    assert states(run) == {**before, state: before[state] - 1}
 
 
 def test_purge_by_id_removes_messages_in_any_state_except_in_flight(run: Runner) -> None:
