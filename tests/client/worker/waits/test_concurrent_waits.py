@@ -53,7 +53,7 @@ def test_race_with_a_blocking_client_survives_an_export(sp: SimpulFixture) -> No
 
     job = start(sp, sp, lambda: asyncio.run(decide()))
     file = io.BytesIO()
-    assert sp.topic("jobs").export_to(file).format == 6
+    assert sp.topic("jobs").export_to(file).format == 7
     sp.topic("jobs").purge("delayed")
     sp.topic("jobs").import_from(io.BytesIO(file.getvalue()))
     for name in ("rejected", "approved"):
@@ -67,7 +67,7 @@ def test_export_has_the_latest_format_from_its_first_line(sp: SimpulFixture) -> 
     pass_hour(sp)
     file = io.BytesIO()
     sp.topic("jobs").export_to(file)
-    assert re.findall(rb'"simpul_export":(\d+)', file.getvalue()) == [b"6"]
+    assert re.findall(rb'"simpul_export":(\d+)', file.getvalue()) == [b"7"]
 
 
 def test_losers_of_a_loop_of_races_do_not_count_as_steps(sp: SimpulFixture, asp: AsyncSimpul) -> None:
@@ -189,17 +189,33 @@ def test_job_that_abandons_a_step_says_if_only_a_signal_wakes_it(
     assert ("only a signal wakes it" in caplog.text) == (timeout_s is None)
 
 
-def test_deferred_timeout_warns_once(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
+def test_timeout_of_a_gathered_wait_starts_at_once(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
     async def function() -> Any:
-        return await asyncio.gather(current_job().await_signal("paid"), current_job().await_signal("packed", 600))
+        waits = current_job().await_signal("paid"), current_job().await_signal("packed", 600)
+        return [type(outcome).__name__ for outcome in await asyncio.gather(*waits, return_exceptions=True)]
 
     job = start(sp, asp, function)
     pass_hour(sp)
-    assert [job.signal("packed", 2), job.signal("paid", 1)] == [True, True]
+    assert [job.signal("packed", 2), job.signal("paid", 1)] == [False, True]
     sp.drain()
-    assert job.result(0) == [1, 2]
-    (warning,) = caplog.messages
-    assert "starts the timeout of its wait 'packed' only when" in warning
+    assert (job.result(0), caplog.messages) == (["int", "TimeoutError"], [])
+
+
+def test_escalation_beside_the_wait_that_ends_it_pages_everybody(sp: SimpulFixture, asp: AsyncSimpul) -> None:
+    async def escalate() -> None:
+        for person in "abc":
+            await current_job().astep(f"page {person}", paged.append, person)
+            with suppress(TimeoutError):
+                await current_job().await_signal(person, HOUR_S)
+
+    async def incident() -> None:
+        await race(current_job().await_signal("resolved"), escalate())
+
+    paged: Any = []
+    start(sp, asp, incident)
+    pass_hour(sp)
+    pass_hour(sp)
+    assert paged == ["a", "b", "c"]
 
 
 @pytest.mark.parametrize("is_deadline_first", [False, True])
@@ -236,27 +252,3 @@ def test_cancelled_child_warns_if_the_job_continues(
     assert caplog.messages == []
     pass_hour(sp)
     assert caplog.text.count("cancelled its call of the children 'flight'") == len(caplog.messages) == warnings
-
-
-@pytest.mark.parametrize(("by", "warnings"), [("timeout", 1), ("race", 0)])
-def test_step_that_a_timeout_cancels_warns_at_the_next_suspension(
-    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, by: str, warnings: int
-) -> None:
-    @asp.task("jobs")
-    async def unpack() -> None: ...
-
-    async def ship() -> None:
-        job = current_job()
-        await job.aon_failure("unpack", unpack.call())  # loads the journal, so the first step is replayed at once
-        if by == "race":
-            await race(job.astep("air", asyncio.sleep, 0), job.astep("road", asyncio.Event().wait))
-        else:
-            with suppress(TimeoutError):
-                async with asyncio.timeout(0):
-                    await job.astep("road", asyncio.Event().wait)
-        for name in ("a", "b"):
-            await job.asleep(name, HOUR_S)
-
-    start(sp, asp, ship)
-    pass_hour(sp)
-    assert caplog.text.count("cancelled its step 'road'") == len(caplog.messages) == warnings
