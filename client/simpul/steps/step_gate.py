@@ -34,7 +34,7 @@ class StepGate:
         """The steps for which the gate has waited in vain. They may depend on later ones."""
 
     def on_stored(self, step: Activity) -> None:
-        """Only a stored outcome is progress. A step whose error the job catches would run again in each run."""
+        """Only a stored outcome is progress. A step that has failed may run again in each run."""
         if step.kind == "step":
             self._has_advanced = True
 

@@ -462,42 +462,6 @@ def test_refused_write_gives_an_error_that_no_step_compensates(
         sp.drain()
 
 
-@pytest.mark.parametrize(("end", "warns"), [("raise", True), ("sleep", True), ("return", False), ("retry", False)])
-def test_saga_of_plain_steps_warns_if_the_step_can_run_again(
-    sp: SimpulFixture, caplog: Log, end: str, warns: bool
-) -> None:
-    ship = Flaky(1)
-
-    def saga(job: RunningJob) -> None:
-        try:
-            job.step("ship", ship.run)
-        except ConnectionError:
-            job.step("refund", int)
-            if end == "raise":
-                raise
-            if end == "retry":
-                job.step("ship", ship.run)
-        if end != "return":
-            job.sleep("rest", 1000)
-
-    start(sp, saga)
-    sp.drain(retry=True)
-    assert ("'refund' while it handled an error of its step 'ship'" in caplog.text) == warns
-
-
-def test_saga_that_compensates_in_tasks_warns(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
-    async def saga(job: RunningJob) -> None:
-        try:
-            await job.astep("ship", Flaky(1).arun)
-        except ConnectionError:
-            await asyncio.gather(job.astep("refund", asyncio.sleep, 0), job.astep("restock", asyncio.sleep, 0))
-            raise
-
-    start(sp, saga, asp)
-    sp.drain(retry=True)
-    assert caplog.text.count("Use job.retrying") == 1
-
-
 def test_after_a_cancel_a_step_is_skipped_with_a_warning_and_a_cleanup_is_stored(
     sp: SimpulFixture, caplog: Log
 ) -> None:

@@ -342,6 +342,13 @@ def test_misfit_child_waits_only_if_it_has_begun_in_a_saga(
     assert effects == expected
 
 
+def label(paper: str) -> None:
+    effects.append(paper)
+
+
+def label_by_number(paper: int) -> None: ...
+
+
 def start_order_with_child(shop: Shop, call: TaskCall, *, in_saga: bool = True) -> Job[Any]:
     def parent() -> None:
         if in_saga:
@@ -349,7 +356,7 @@ def start_order_with_child(shop: Shop, call: TaskCall, *, in_saga: bool = True) 
         current_job().child("label", call)
 
     shop.deploy(parent)
-    return shop.client.enqueue("orders", "order", keep=10**6)
+    return shop.client.enqueue("orders", "order", id="order-7", keep=10**6)
 
 
 def until_child_has_failed(shop: Shop) -> Any:
@@ -361,32 +368,55 @@ def until_child_has_failed(shop: Shop) -> Any:
     return failed_child()
 
 
-@pytest.mark.parametrize(("in_saga", "attempts"), [(True, 0), (False, 1)])
-def test_child_with_an_unknown_task_uses_no_attempt_in_a_saga(shop: Shop, in_saga: bool, attempts: int) -> None:
-    job = start_order_with_child(shop, TaskCall("label"), in_saga=in_saga)
-    assert min(until_child_has_failed(shop).attempts, 1) == attempts
-    shop.client.task("orders", name="label")(lambda: effects.append("label"))
-    shop.run_after(20)
-    assert (job.status().state, effects) == ("done", ["label"])
+@pytest.mark.parametrize("in_saga", [True, False])
+@pytest.mark.parametrize(
+    ("call", "old_code"),
+    [
+        (TaskCall("label", ["A4"]), None),
+        (TaskCall("label", [], {"paper": "A4"}), lambda: None),
+        (TaskCall("label", ["A4"]), label_by_number),
+    ],
+    ids=["unknown task", "unknown argument", "other type"],
+)
+def test_child_that_does_not_fit_waits_for_the_deploy_without_an_attempt(
+    shop: Shop, in_saga: bool, call: TaskCall, old_code: Any
+) -> None:
+    job = start_order_with_child(shop, call, in_saga=in_saga)
+    if old_code:
+        shop.client.task("orders", name="label")(old_code)
+    assert until_child_has_failed(shop).attempts == 0
+    start_order_with_child(shop, call, in_saga=in_saga)  # deploys again, and its id is a repeat
+    shop.client.task("orders", name="label")(label)
+    shop.run_after(60)
+    assert (job.status().state, effects) == ("done", ["A4"])
+
+
+def test_cleanup_that_does_not_fit_waits_for_the_deploy_without_an_attempt(shop: Shop) -> None:
+    def failing_order() -> None:
+        current_job().on_failure("release", TaskCall("release", ["seat 12"]))
+        raise Reject("no payment")
+
+    shop.deploy(failing_order)
+    shop.client.task("orders", name="release")(label_by_number)
+    shop.client.enqueue("orders", "order")
+    assert until_child_has_failed(shop).attempts == 0
+    shop.deploy(label, "release")
+    shop.run_after(60)
+    assert effects == ["seat 12"]
 
 
 def test_child_with_an_unknown_task_fails_its_saga_an_hour_after_it_was_enqueued(shop: Shop) -> None:
     job = start_order_with_child(shop, TaskCall("label"))
     child = shop.client.job("orders", until_child_has_failed(shop).id)
 
-    def attempts_after(seconds: float) -> int:
-        began_at = child.status().started_at
-        shop.client.advance(seconds)
-
-        def has_failed_again() -> bool:
-            status = child.status()
-            return status.state == "delayed" and status.started_at != began_at
-
-        with shop.client.running_workers():
-            wait_until(has_failed_again, "another run")
-        return child.status().attempts
-
-    assert (attempts_after(3000), attempts_after(600) > 0) == (0, True)
+    shop.client.advance(3000)
+    began_at = child.status().started_at
+    with shop.client.running_workers():
+        wait_until(lambda: child.status().started_at != began_at, "another run")
+    assert (child.status().state, child.status().attempts, effects) == ("delayed", 0, [])
+    shop.client.advance(600)
+    with shop.client.running_workers():
+        wait_until(lambda: child.status().state != "delayed" and child.status().attempts, "an attempt that counts")
     shop.run_after(20)
     assert (job.status().state, effects) == ("dead", ["refund"])
 
@@ -395,9 +425,3 @@ def test_drain_fails_a_child_with_an_unknown_task_at_once(shop: Shop) -> None:
     start_order_with_child(shop, TaskCall("label"))
     shop.run_after(0)
     assert effects == ["refund"]
-
-
-def test_child_with_unfit_arguments_fails_its_saga_at_once(shop: Shop) -> None:
-    start_order_with_child(shop, TaskCall("refund", ["new argument"]))
-    with shop.client.running_workers():
-        wait_until(lambda: effects == ["refund"], "the refund")

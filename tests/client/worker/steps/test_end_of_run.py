@@ -389,6 +389,7 @@ async def test_own_cancellation_interrupts_a_step_but_not_the_storing_of_its_res
         return await send(call, *rest)
 
     monkeypatch.setattr(asp, "_send", after_connecting)
+    monkeypatch.setattr("simpul.steps.failures.caught_failures._CANCEL_MARGIN_S", 0.0)  # no replay starts the timer
 
     async def expire(limit: asyncio.Timeout, *, hang: bool) -> None:
         events.append("hang" if hang else "pay")
@@ -407,7 +408,7 @@ async def test_own_cancellation_interrupts_a_step_but_not_the_storing_of_its_res
     job = enqueue(asp, fulfil)
     async with workers_of(asp):
         await result_of(job)
-    assert events == ["hang", "pay", "hang"]
+    assert events == ["hang", "pay"]
 
 
 async def test_step_is_stored_after_an_outage_that_outlasts_the_timeout_of_the_client(

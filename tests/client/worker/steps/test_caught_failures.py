@@ -1,0 +1,348 @@
+"""A blocking job that has reacted to the failure of a plain step takes the same branch in every run."""
+
+import threading
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from functools import partial
+from typing import Any
+
+import pytest
+from simpul import AlreadyDone, JobFailed, Reject, Retry, RunningJob, StepFailed, TaskCall
+from simpul.steps.failures.caught_failures import CaughtFailures
+from simpul.testing import SimpulFixture
+
+from tests.client.worker import drained
+from tests.client.worker.sample_jobs import start
+from tests.client.worker.steps.ledger import HOUR_S, CardDeclined, Ledger, pass_hours
+from tests.harness.support import DEADLINE_S
+
+pytestmark = pytest.mark.slow
+movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
+Body = Callable[[RunningJob, Ledger], Any]
+
+
+def has_shipped(job: RunningJob, ledger: Ledger) -> bool:
+    try:
+        job.step("ship", ledger.do, "ship", 1)
+    except ConnectionError:
+        return False
+    return True
+
+
+def in_handler(job: RunningJob, ledger: Ledger) -> None:
+    try:
+        job.step("ship", ledger.do, "ship", 1)
+    except ConnectionError:
+        job.step("refund", ledger.do, "refund")
+
+
+def after_handler(job: RunningJob, ledger: Ledger) -> None:
+    if not has_shipped(job, ledger):
+        job.step("refund", ledger.do, "refund")
+
+
+def in_child(job: RunningJob, ledger: Ledger) -> None:
+    if not has_shipped(job, ledger):
+        job.child("refund", TaskCall("refund"))
+
+
+def after_sleep(job: RunningJob, ledger: Ledger) -> None:
+    if not has_shipped(job, ledger):
+        job.sleep("grace", 60)
+        job.step("refund", ledger.do, "refund")
+
+
+def in_pool(job: RunningJob, ledger: Ledger) -> None:
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(after_handler, job, ledger).result()
+
+
+def after_pool(job: RunningJob, ledger: Ledger) -> None:
+    with ThreadPoolExecutor(1) as pool:
+        if pool.submit(job.step, "ship", ledger.do, "ship", 1).exception():
+            job.step("refund", ledger.do, "refund")
+
+
+def inside_step(job: RunningJob, ledger: Ledger) -> None:
+    def deliver() -> None:
+        after_handler(job, ledger)
+        job.sleep("inner", 60)
+
+    job.step("deliver", deliver)
+
+
+def after_own_retries(job: RunningJob, ledger: Ledger) -> None:
+    for _ in range(3):
+        with suppress(ConnectionError):
+            job.step("ship", ledger.do, "ship", 3)
+            return
+    job.step("refund", ledger.do, "refund")
+
+
+def with_long_names(job: RunningJob, ledger: Ledger) -> None:
+    with suppress(ConnectionError):
+        job.step("é" * 250 + "ship", ledger.do, "ship", 1)
+    job.step("é" * 250 + "refund", ledger.do, "refund")
+
+
+def after_unstorable_result(job: RunningJob, ledger: Ledger) -> None:
+    try:
+        job.step("ship", lambda: ledger.do("ship") if ledger else object())
+    except Reject:
+        job.step("refund", ledger.do, "refund")
+
+
+@pytest.mark.parametrize(
+    "react",
+    [
+        in_handler,
+        after_handler,
+        in_child,
+        after_sleep,
+        in_pool,
+        after_pool,
+        inside_step,
+        after_own_retries,
+        with_long_names,
+        after_unstorable_result,
+    ],
+)
+def test_refunded_order_is_not_shipped_by_a_replay(
+    sp: SimpulFixture, caplog: pytest.LogCaptureFixture, react: Body
+) -> None:
+    ledger = Ledger()
+    sp.task("jobs", name="refund")(lambda: ledger.do("refund"))
+    job = start(sp, lambda job: (react(job, ledger), job.sleep("rest", HOUR_S)))
+    pass_hours(sp, 2)
+    assert (ledger, job.status().state, caplog.messages) == (["refund"], "done", [])
+
+
+def test_fallback_provider_charges_once_when_a_later_step_uses_an_attempt(sp: SimpulFixture) -> None:
+    ledger = Ledger()
+
+    def pay(job: RunningJob) -> str:
+        try:
+            job.step("stripe", ledger.do, "stripe", 1, partial(CardDeclined, "expired"))
+        except CardDeclined as declined:
+            job.step("adyen", ledger.do, f"adyen after {declined.code}")
+            return job.step("mail", ledger.do, f"mail {declined.code}: {declined}", 2)
+        return "stripe"
+
+    job = start(sp, pay)
+    sp.drain(retry=True)
+    assert ledger == ["adyen after expired", job.result(0)] == [ledger[0], "mail expired: Your card was declined."]
+
+
+def without_handler(job: RunningJob, ledger: Ledger) -> None:
+    job.step("ship", ledger.do, "ship", 4)
+
+
+def called_again(job: RunningJob, ledger: Ledger) -> None:
+    with suppress(ConnectionError):
+        without_handler(job, ledger)
+        return
+    without_handler(job, ledger)
+
+
+def called_again_after_sleeps(job: RunningJob, ledger: Ledger) -> None:
+    for number in range(2):
+        with suppress(ConnectionError):
+            without_handler(job, ledger)
+            return
+        job.sleep(f"pause {number}", 0)
+    without_handler(job, ledger)
+
+
+def beside_pool_siblings(job: RunningJob, ledger: Ledger) -> None:
+    with ThreadPoolExecutor(1) as pool:
+        shipping = pool.submit(without_handler, job, ledger)
+        pool.submit(job.step, f"label {job.attempt}", int)
+    shipping.result()
+
+
+def as_fallback(job: RunningJob, ledger: Ledger) -> None:
+    try:
+        job.step("road", ledger.do, "road", 1)
+    except ConnectionError:
+        without_handler(job, ledger)
+
+
+def inside_retrying_step(job: RunningJob, ledger: Ledger) -> None:
+    job.retrying(backoff=0).step("deliver", without_handler, job, ledger)
+
+
+@pytest.mark.parametrize(
+    "ship",
+    [without_handler, called_again, called_again_after_sleeps, beside_pool_siblings, as_fallback, inside_retrying_step],
+)
+def test_step_to_which_nothing_has_reacted_keeps_its_retries(sp: SimpulFixture, ship: Body) -> None:
+    ledger = Ledger()
+    job = start(sp, lambda job: ship(job, ledger))
+    sp.drain(retry=True)
+    assert (ledger, job.status().state) == (["ship"], "done")
+
+
+def in_finally(job: RunningJob, ledger: Ledger) -> None:
+    try:
+        job.step("ship", ledger.do, "ship", 1)
+    finally:
+        job.step("record", ledger.do, "record")
+
+
+def recording(end: Callable[[Exception], Exception]) -> Body:
+    def record(job: RunningJob, ledger: Ledger) -> None:
+        try:
+            job.step("ship", ledger.do, "ship", 1)
+        except ConnectionError as error:
+            job.step("record", ledger.do, "record")
+            raise end(error) from None
+
+    return record
+
+
+def wrapped(job: RunningJob, ledger: Ledger) -> None:
+    try:
+        job.step("deliver", in_finally, job, ledger)
+    except ConnectionError as error:
+        raise RuntimeError("not delivered") from error
+
+
+@pytest.mark.parametrize(
+    "body",
+    [in_finally, wrapped, recording(lambda error: error), recording(lambda _: Retry(0, count_attempt=False))],
+    ids=["finally", "wrapped", "raise", "uncounted Retry"],
+)
+def test_job_that_ends_with_a_stored_failure_is_dead_at_once_and_reruns_from_its_entry(
+    sp: SimpulFixture, body: Body
+) -> None:
+    ledger = Ledger()
+    job = start(sp, lambda job: body(job, ledger))
+    assert sp.drain(retry=True) == 1
+    with pytest.raises(JobFailed, match=r'Rerun from "ship \(failure 1\)".*retrying.*ConnectionError'):
+        job.result(0)
+    sp.topic("jobs").redrive()
+    sp.drain(retry=True)
+    assert (ledger, job.status().state) == (["record"], "dead")
+    sp.topic("jobs").rerun([job.id], step="ship (failure 1)")
+    sp.drain()
+    assert (ledger[:2], job.status().state) == (["record", "ship"], "done")
+
+
+def test_stored_failure_releases_the_cleanups(sp: SimpulFixture) -> None:
+    ledger = Ledger()
+    sp.task("jobs", name="refund")(lambda: ledger.do("refund"))
+    start(sp, lambda job: (job.on_failure("refund", TaskCall("refund")), in_finally(job, ledger)))
+    sp.drain()
+    assert ledger == ["record", "refund"]
+
+
+def test_already_done_that_passes_a_step_in_finally_completes_the_job(sp: SimpulFixture) -> None:
+    def body(job: RunningJob) -> None:
+        try:
+            job.step("report", Ledger().do, "report", 1, AlreadyDone)
+        finally:
+            job.step("record", int)
+
+    job = start(sp, body)
+    sp.drain()
+    assert job.status().state == "done"
+
+
+def test_step_is_called_again_after_a_replayed_failure_that_ends_its_loop_sooner(sp: SimpulFixture) -> None:
+    ledger = Ledger()
+    errors = [CardDeclined("expired"), ConnectionError()]
+
+    def pay(job: RunningJob) -> None:
+        with suppress(CardDeclined):
+            for _ in range(5):
+                with suppress(ConnectionError):
+                    job.step("charge", ledger.do, "charge", 2, errors.pop)
+        job.wait_for("new card")
+        job.step("charge", ledger.do, "charge")
+
+    job = start(sp, pay)
+    sp.drain()
+    job.signal("new card")
+    sp.drain()
+    assert (ledger, job.status().state) == (["charge"], "done")
+
+
+def test_deploy_that_makes_the_step_retrying_does_not_ship_a_refunded_order(sp: SimpulFixture) -> None:
+    ledger = Ledger()
+
+    def deployed(job: RunningJob, ledger: Ledger) -> None:
+        with suppress(StepFailed):
+            job.retrying().step("ship", ledger.do, "ship")
+
+    body: Body = in_handler
+    job = start(sp, lambda job: (body(job, ledger), job.sleep("rest", HOUR_S)))
+    sp.drain()
+    body = deployed
+    pass_hours(sp)
+    assert (ledger, job.status().state) == (["refund"], "dead")
+
+
+def test_job_whose_finally_step_was_stored_without_the_failure_keeps_its_retries(
+    sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Earlier releases have left such journals."""
+    ledger = Ledger()
+
+    def body(job: RunningJob) -> None:
+        try:
+            job.step("ship", ledger.do, "ship", 3)
+        finally:
+            job.step("record", ledger.do, "record")
+
+    job = start(sp, body)
+    with monkeypatch.context() as earlier_release, pytest.raises(ConnectionError):
+        earlier_release.setattr(CaughtFailures, "on_error", lambda *_: None)
+        sp.drain()
+    sp.drain(retry=True)
+    assert (ledger, job.status().state) == (["record", "ship"], "done")
+
+
+def test_handler_that_reads_a_field_which_is_not_stored_takes_no_other_branch(sp: SimpulFixture) -> None:
+    ledger = Ledger()
+
+    class Locked(Exception):
+        def __init__(self) -> None:
+            self.lock = threading.Lock()
+
+    def body(job: RunningJob) -> None:
+        try:
+            job.step("ship", ledger.do, "ship", 1, Locked)
+        except Locked as error:
+            with suppress(Exception), error.lock:
+                job.step("refund", ledger.do, "refund")
+        job.sleep("rest", HOUR_S)
+        job.step("close", ledger.do, "close")
+
+    job = start(sp, body)
+    pass_hours(sp)
+    status = job.status()
+    assert (ledger, status.state, status.attempts) == (["refund"], "delayed", 0)
+    assert "the error of step ship is replayed without error.lock" in str(status.error)
+
+
+def test_threads_that_react_to_one_failure_store_it_once(sp: SimpulFixture) -> None:
+    ledger = Ledger()
+    both = threading.Barrier(2, timeout=DEADLINE_S)
+
+    def body(job: RunningJob) -> None:
+        def react(name: str) -> None:
+            try:
+                shipping.result()
+            except ConnectionError:
+                both.wait()
+                job.step(name, ledger.do, name)
+
+        with ThreadPoolExecutor(2) as pool:
+            shipping = pool.submit(job.step, "ship", ledger.do, "ship", 1)
+            list(pool.map(react, ["refund", "mail"]))
+        job.sleep("rest", HOUR_S)
+
+    job = start(sp, body)
+    sp.drain()
+    assert sorted(job.status().steps) == ["mail", "refund", "rest", "ship (failure 1)"]
