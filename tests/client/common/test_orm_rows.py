@@ -279,10 +279,11 @@ def test_relationship_of_a_copy_can_be_assigned(session) -> None:
     assert copy.maker.id == 7
 
 
-def test_loaded_relationship_is_a_change(session) -> None:
+def test_loaded_relationship_is_a_change_and_logs_nothing(session, caplog) -> None:
     row = session.get(Product, 1)
     assert row.maker is not None
     assert "row.maker is a relationship" in str(pack(row, Product, "row", "job").change)
+    assert caplog.messages == []
 
 
 def test_expired_column_of_a_copy_raises_in_place_of_showing_its_default(session) -> None:
