@@ -172,7 +172,8 @@ test("methods are tasks, also inherited ones, but constructors and getters are n
   tasks.worker(new (class extends Service {})());
   assert.equal(await (await tasks.enqueue("send", ["sari"])).result(), "shop to sari");
   for (const job of await Promise.all(["constructor", "client", "__proto__"].map((name) => tasks.enqueue(name, [])))) {
-    await assert.rejects(job.result(), /unknown task \w+: this worker has send$/);
+    await until(async () => (await job.status()).error);
+    assert.match((await job.status()).error, /unknown task \w+: this worker has send$/);
   }
 });
 

@@ -243,11 +243,12 @@ def a_last_attempt_that_waits_for_a_long_job_does_not_lapse(stage: Stage) -> Non
     assert stage.end_of("last") == ("done", 2)
 
 
-def an_unknown_task_is_retried_within_max_deliveries(stage: Stage) -> None:
-    stage.other.ok("/queue/settings", topic=stage.name, max_deliveries=2)
+def an_unknown_task_waits_without_using_an_attempt(stage: Stage) -> None:
+    stage.other.ok("/queue/settings", topic=stage.name, max_deliveries=1)
     stage.publish("j", task="added_by_a_deploy")
-    assert stage.worker().do("result", stage.name, "j") == {"error": "job_failed"}
-    assert stage.end_of("j") == ("dead", 2)
+    stage.worker()
+    wait_until(lambda: stage.job("j").get("error"), "its first delivery")
+    assert stage.job("j")["state"] != "dead"
     assert "unknown task added_by_a_deploy" in stage.job("j")["error"]
 
 
@@ -346,7 +347,7 @@ SCENARIOS = (
         jobs_keep_their_order_if_a_long_one_ends_during_the_requeue_of_those_behind_it, marks=pytest.mark.release
     ),
     a_last_attempt_that_waits_for_a_long_job_does_not_lapse,
-    an_unknown_task_is_retried_within_max_deliveries,
+    an_unknown_task_waits_without_using_an_attempt,
     a_value_is_computed_if_it_is_too_large_or_no_node_responds,
     a_request_outlasts_a_redis_that_is_away_and_is_executed_once,
     a_node_that_hangs_costs_no_lock_and_no_wait_for_one,

@@ -78,6 +78,9 @@ def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str,
         "time-budget.mjs",
         "frozen-worker.mjs",
         "task-reports.mjs",
+        "taken-ids.mjs",
+        "worker-guards.mjs",
+        "generated-values.mjs",
     ],
 )
 def test_the_slow_suite_in_javascript_passes_with_tls(suite: str, folder: Path, tls_env: dict[str, str]) -> None:

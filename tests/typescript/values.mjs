@@ -81,8 +81,7 @@ test("users' text begins no line of the log, and has no control characters", asy
   await tasks.topic.configure({ max_deliveries: 1 });
   tasks.worker({ fail: () => Promise.reject(new Error(text, { cause: text })) });
   await Promise.all([text, "fail"].map((task) => tasks.enqueue(task, [])));
-  await sp.cache.getOrPut("forging", {}, () => ({ [text]: new Date() }));
-  await until(() => log.errors.length === 2);
+  await until(() => log.errors.length === 1 && log.warnings.length === 1);
   for (const entry of [...log.errors, ...log.warnings]) {
     assert.ok(entry.includes(String.raw`a\nsimpul: forged\r\u001b[2J\u0085\u2028\u202e`));
     for (const line of entry.split("\n").slice(1)) assert.match(line, /^ +(at|Caused by:) [ -~]*$/);

@@ -56,8 +56,3 @@ export function logHints(
   if (warnsOnce || operation === "cancel") log.warnOnce(`${operation}(): ${warning}`);
   else log.warn(`${operation}(): ${warning}`);
 }
-
-/** Logs an early expiry once for each topic. Other warnings are about a query, which only a gateway adds. */
-export function logPublishWarning(log: Logger, topic: string | undefined, { warning }: Hints): void {
-  if (warning?.includes("expires before it is due") && log.isFirst("publish warning", topic ?? "")) log.warn(warning);
-}

@@ -13,13 +13,11 @@ import type { Message } from "./message";
 /** The delay after the first failure, unless the topic has a backoff. It doubles up to about an hour. */
 const RETRY_MS = 1_000;
 const DOUBLINGS_MAX = 12;
-/** The delays after each attempt of an unknown task. They stay below 30 s in total, whatever backoff the topic has. */
-const UNKNOWN_TASK_DELAYS_MS = [1_000, 3_000, 7_000, 15_000];
 export const ERROR_LENGTH_MAX = 2_000;
 const TRACEBACK_LENGTH_MAX = 8_000;
 const REASON_BYTES_MAX = 512;
 
-/** This worker does not have the job's task. During a deploy, another worker may. */
+/** This worker does not have the job's task. During a deploy, another worker may, so it fails only after a wait. */
 export class UnknownTask extends Error {
   override readonly name = "UnknownTask";
 }
@@ -31,7 +29,7 @@ export async function reportFailure(
   error: unknown,
   timeoutMs: number,
 ): Promise<string | undefined> {
-  const reason = deadLetterReason(error, attempt);
+  const reason = deadLetterReason(error);
   const stepLine = takeFailedStepLine(error);
   // A node would keep the end, but in JavaScript the innermost frames come first.
   const traceback = errorTrace(error).slice(0, TRACEBACK_LENGTH_MAX - stepLine.length) + stepLine;
@@ -44,23 +42,16 @@ export async function reportFailure(
 }
 
 /** Undefined if another attempt may succeed. */
-function deadLetterReason(error: unknown, attempt: number): string | undefined {
+function deadLetterReason(error: unknown): string | undefined {
   if (error instanceof Reject) return String(fieldOf(error, "message"));
-  if (error instanceof UnknownTask && attempt > UNKNOWN_TASK_DELAYS_MS.length) return error.message;
+  if (error instanceof UnknownTask) return error.message;
   const stored = storedFailureIn(error);
   return stored && errorSummary(stored);
 }
 
-/** Undefined if the error leaves the delay to the backoff. */
-function requestedDelayMs(error: unknown, attempt: number): number | undefined {
-  if (error instanceof Retry) return error.delayMs;
-  if (error instanceof UnknownTask) return UNKNOWN_TASK_DELAYS_MS[attempt - 1];
-  return undefined;
-}
-
 function retryFields(error: unknown, attempt: number) {
   const backoffMs = Math.round(RETRY_MS * 2 ** Math.min(attempt - 1, DOUBLINGS_MAX) * (0.8 + Math.random() * 0.4));
-  const delayMs = requestedDelayMs(error, attempt);
+  const delayMs = error instanceof Retry ? error.delayMs : undefined;
   const countAttempt = error instanceof Retry ? error.countAttempt : true;
   const isTimeLimit = error instanceof SimpulError && error.code === "time_limit_exceeded";
   const text = isTimeLimit ? `TimeLimitExceeded: ${error.message}` : errorSummary(error);
