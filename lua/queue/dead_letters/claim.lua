@@ -11,14 +11,13 @@
 --   id?+: id of a message, empty = take the first dead letters
 -- Replies:
 --   OK claimed_until:digits count more unexamined? letters[id:text delivered:bytes record:bytes reason:text traceback?:text
---     journal?:bytes unresumable?:text child_topics?:text]: claimed_until is the end of the claim, ms since 1970.
+--     journal?:bytes unresumable?:text]: claimed_until is the end of the claim, ms since 1970.
 --     count is the number of messages that the request's first call claimed. A retry may return fewer letters.
 --     more = 1 if there are other dead letters, or 2 if there may be more among the ready messages.
 --     unexamined counts the given ids that the call did not reach.
 --     Letters are described in queue/lib/storage/record. reason is redrive for a message that was ready.
 --     If `which` is dead, journal is the job's unchanged journal. Otherwise the call is a redrive: journal is the one with
---     which the job resumes, or unresumable says why it cannot (see queue/lib/jobs/redrive).
---     child_topics is as in queue.kick
+--     which the job resumes, or unresumable says why it cannot (see queue/lib/jobs/redrive)
 -- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/storage/read_budget
 -- Retry: safe with the same request id; a retry claims what is left of the same messages
 
@@ -138,6 +137,5 @@ for _, letter in ipairs(letters) do
   reply[length + 5] = redis.call("HGET", messages, Record.traceback_field .. letter.id) or ""
   reply[length + 6] = letter.journal or ""
   reply[length + 7] = letter.unresumable or ""
-  reply[length + 8] = letter.child_topics or ""
 end
 return reply

@@ -8,7 +8,8 @@
 --   restarted?: 1 = jobs have moved without their journals
 --   id+: id of a message
 -- Replies:
---   OK ended: number of claims that ended
+--   OK ended old_children?:array: ended is the number of claims that ended. old_children has two values for each restarted job
+--     that had children: its id, and their groups, packed as in queue/lib/jobs/wind_down
 -- Complexity: O(n log m) with n messages, at most 100, and m dead letters
 
 -- This is the last call of a move between topics, after queue.claim has locked the messages here and queue.move_in has tried to
@@ -29,7 +30,15 @@ early_reply = early_reply or Idempotency.find_outcome(KEYS.outcome, ARGV.fingerp
 if early_reply then
   return early_reply
 end
-local ended = 0
+local ended, old_children = 0, {}
+
+local function supersede_run(id)
+  local groups = Redrive.supersede_run(queue, id, JobRecord.read(queue.messages, id), Journal.read(queue.messages, id) or "")
+  if groups[1] then
+    table.insert(old_children, id)
+    table.insert(old_children, cmsgpack.pack(groups))
+  end
+end
 
 -- Removes the claim from a message. A dead letter stays dead. A message that was ready has been delayed during the claim, and
 -- returns to the head of the queue.
@@ -47,11 +56,11 @@ for at = math.min(#ARGV, FIRST.id + 99), FIRST.id, -1 do -- at most 100, as in q
   local id = ARGV[at]
   local reason = redis.call("HGET", queue.messages, Record.reason_field .. id)
   if reason and Record.claimed_until(reason) == tonumber(ARGV.claimed_until) then
+    if ARGV.has_moved == "1" and ARGV.restarted == "1" and queue.config.has_jobs then
+      supersede_run(id)
+    end
     -- A dead job that has moved ends here as "dead", so that its state can still be queried if finished jobs are kept.
     if ARGV.has_moved == "1" and queue.config.has_jobs and redis.call("ZSCORE", queue.dead, id) then
-      if ARGV.restarted == "1" then
-        Redrive.supersede_run(queue, id, JobRecord.read(queue.messages, id), Journal.read(queue.messages, id) or "")
-      end
       restore(id, reason)
       Ending.discard(queue, id, "dead")
     elseif ARGV.has_moved == "1" then
@@ -67,4 +76,4 @@ WaitingConsumers.wake(queue)
 if ARGV.has_moved == "1" and queue.config.dead_letter_topic then
   Due.process_by(queue, queue.now_ms)
 end
-return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, ended })
+return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, ended, old_children[1] and old_children })

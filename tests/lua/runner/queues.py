@@ -197,7 +197,7 @@ class QueueCalls(BaseRunner):
         assert reply.code == "ok", reply
         until, claimed, more, *_ = reply.fields
         letters = reply.fields[4:]
-        return Claim(int(until), claimed, more, [row[:4] for row in zip(*[iter(letters)] * 8, strict=True)])
+        return Claim(int(until), claimed, more, [row[:4] for row in zip(*[iter(letters)] * 7, strict=True)])
 
     def end_claim(self, claim: Claim, *, has_moved: bool, topic: str = "topic", **args: Any) -> int:
         """How many claims ended."""

@@ -103,6 +103,8 @@ COMMANDS = {
     "kick all": Command("kick", {}, lambda response: response["kicked"], DELAYED),
     "purge by id": purge(RESTING, ids=["j"]),
     "purge by id if dead": purge(("dead",), ids=["j"], state="dead"),
+    "purge by id if delayed": purge(DELAYED, ids=["j"], state="delayed"),
+    "purge by id if finished": purge(ENDED, ids=["j"], state="finished"),
     "purge ready": purge(("ready",), state="ready"),
     "purge delayed": purge(DELAYED, state="delayed"),
     "purge waiting": purge(("waiting",), state="waiting"),
@@ -363,16 +365,15 @@ async def refusing_target(scene: Scene, command: Command, code: str) -> None:
 
 
 async def dead_parent(scene: Scene, command: Command) -> None:
-    """A redriven child runs unless its parent was cancelled or rerun. A cancel and a restart name its topic."""
+    """A redriven child runs unless its parent was cancelled, rerun or restarted. A cancel names its topic."""
     await scene.die_of_child()
     await scene.run_owners()
     await scene.ask("redrive", "hr/c")
     response = await scene.send(command)
     await scene.run_owners()
-    is_stopped = command.operation == "cancel" or command == COMMANDS["rerun"]
+    is_stopped = command.operation == "cancel" or command in (COMMANDS["rerun"], COMMANDS["restart"])
     assert len(await scene.ids("hr/c")) == (0 if is_stopped else 1)
-    names_topic = command.operation == "cancel" or "restart" in command.fields
-    assert response.get("child_topics") == (["hr/c"] if names_topic else None)
+    assert response.get("child_topics") == (["hr/c"] if command.operation == "cancel" else None)
 
 
 async def sleeping_job(scene: Scene, command: Command) -> None:

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.slow
 
 NEW_SCRIPTS: set[str] = set()
 """Scripts that the last release lacks. List one only if no request of that release needs it."""
-NEW_ARGUMENTS: set[tuple[str, str]] = {("queue.subscribe", "is_forced")}
+NEW_ARGUMENTS: set[tuple[str, str]] = {("queue.subscribe", "is_forced"), ("queue.undo_children", "supersedes")}
 """Arguments that the last release lacks, with their scripts. List one only if it is empty in all its requests."""
 
 _PRINT_SCRIPTS = """

@@ -36,18 +36,6 @@ local function original_record(queue, request, id)
   end
 end
 
--- Returns the two values of Redrive.journal_after: the job's new journal, and the reason if it cannot run again. The third value
--- lists the topics in which a restart may leave dead children, separated by <nul>.
-local function plan_redrive(queue, id, journal, restarts)
-  local job = JobRecord.read(queue.messages, id)
-  local child_topics = {}
-  if restarts then
-    Redrive.add_child_topics(queue, job, journal, child_topics)
-  end
-  local new_journal, unresumable = Redrive.journal_after(queue, job, journal, restarts)
-  return new_journal, unresumable, table.concat(child_topics, "\0")
-end
-
 -- Adds the shared payload and the journal to a letter, and returns the letter.
 local function complete_letter(queue, request, letter)
   if queue.shared then
@@ -57,7 +45,8 @@ local function complete_letter(queue, request, letter)
   if queue.config.has_jobs then
     letter.journal = ReadBudget.count_read(queue, (Journal.read(queue.messages, letter.id)))
     if request.is_redrive then
-      letter.journal, letter.unresumable, letter.child_topics = plan_redrive(queue, letter.id, letter.journal, request.restarts)
+      local job = JobRecord.read(queue.messages, letter.id)
+      letter.journal, letter.unresumable = Redrive.journal_after(queue, job, letter.journal, request.restarts)
     end
   end
   return letter

@@ -4,7 +4,8 @@ local Options = {}
 -- Converts a message's list of options to a table with named fields. `list` is nil for a message without options.
 --
 -- Two scripts add fields to the result. queue.batch adds `batch` and `stem`, which identify the job's batch. queue.move_in adds
--- the function `acquire`, which Store.message calls instead of Chain.acquire_for_new.
+-- the function `acquire`, which Store.message calls instead of Chain.acquire_for_new, and `is_cleanup`, with which the queue's
+-- retention does not apply.
 function Options.named(list)
   if not list then
     return { priority = 0, ttl_ms = 0, key = "", headers = "" }

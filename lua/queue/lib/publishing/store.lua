@@ -150,7 +150,7 @@ function Store.drop_oldest(queue, excess)
       break
     elseif is_removed then
       skipped = skipped + 1
-    elseif queue.config.has_jobs and JobRecord.read(queue.messages, id).cleanup_of then
+    elseif queue.config.has_jobs and JobRecord.is_cleanup(JobRecord.read(queue.messages, id)) then
       -- A cleanup is never dropped. It moves ahead of the highest priority, so that later calls need not skip it again.
       Message.make_ready(queue, id, Limits.priority_max + 1)
       skipped = skipped + 1
@@ -186,7 +186,7 @@ end
 -- Returns the record of a new message and its expiry time, or 0 for never. The shorter of ttl_ms and retention_ms applies.
 function Store.record_with(queue, options, data)
   local ttl_ms = options.ttl_ms
-  local retention_ms = queue.config.retention_ms or 0
+  local retention_ms = queue.config.retention_ms and not options.is_cleanup and queue.config.retention_ms or 0
   local now_ms = queue.now_ms
   if ttl_ms == 0 or (retention_ms > 0 and retention_ms < ttl_ms) then
     ttl_ms = retention_ms

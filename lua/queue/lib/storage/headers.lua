@@ -29,6 +29,11 @@ function Headers.cleanup_origin(headers)
   return cause and name_in(headers, "cleanup%-of"), cause
 end
 
+-- Returns the id of a child's parent, or nil if the message has none.
+function Headers.parent_id(headers)
+  return name_in(headers, "parent%-id")
+end
+
 function Headers.has_dead_topic(headers)
   return string.find(headers, '"dead-topic":', 1, true) ~= nil
 end

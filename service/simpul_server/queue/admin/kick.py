@@ -1,5 +1,7 @@
 """Make delayed messages ready now."""
 
+from typing import Any
+
 import msgspec
 from msgspec import UNSET, UnsetType
 
@@ -15,9 +17,11 @@ from simpul_server.queue.admin.inspect import state_of
 from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.dead_letters.letters import reasons_by_id
 from simpul_server.queue.dead_letters.skipped_jobs import SKIPPED_MAX, RedriveNotes
 from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids
+from simpul_server.queue.steps.removed_children import RemovedChildren
 from simpul_server.store.scripts.multi_call_requests import Changes
 from simpul_server.store.scripts.script_call import Script
 
@@ -73,17 +77,19 @@ async def kick(queues: QueueContext, request: KickRequest, caller: Caller) -> Ki
 
 async def make_ready(
     queues: QueueContext,
-    request: msgspec.Struct,
+    request: Any,
     identities: CallIdentities,
     ids: list[str],
     count: int,
     *,
     notes: RedriveNotes,
+    old_children: RemovedChildren | None = None,
     **arguments: object,
 ) -> Kicked:
     """Make the messages with these ids ready; without ids, the first `count`. Large messages take several calls.
 
-    Jobs that cannot resume do not count. They are added to `notes` with the reason.
+    Jobs that cannot resume do not count. They are added to `notes` with the reason. `old_children` marks the children
+    of restarted jobs after each call, so that the next call skips them.
     """
     skipped = notes.skipped
     identity = identities.next() if skipped else None  # only the first call has the id of the request itself
@@ -92,9 +98,10 @@ async def make_ready(
     with Changes(are_made=True):
         while True:
             kicked, offset = kicked + reply.kicked, offset + reply.skipped
-            texts = [text.decode() for text in reply.unresumable or ()]
-            skipped.update(zip(texts[::2], texts[1::2], strict=True))
-            notes.add_child_topics(reply.child_topics)
+            skipped.update(reasons_by_id(reply.unresumable))
+            if old_children:
+                old_children.add(queues.topics.get(request.topic, request.subscription), reply.old_children)
+                await old_children.mark()
             count = reply.unexamined
             if not count or len(skipped) >= SKIPPED_MAX:
                 return Kicked(kicked, reply.left)

@@ -182,7 +182,7 @@ class Whereabouts:
             return None
         destination = self._queues.topics.get(dead_letter_topic)
         try:
-            arrived = await _read_located(self._queues, destination, list(original_ids)[:PEEK_MAX])
+            arrived = await read_located(self._queues, destination, list(original_ids)[:PEEK_MAX])
         except SimpulError:
             return None
         moved_ids = {original_ids[moved_id]: moved_id for moved_id, letter in arrived.items() if not letter.is_finished}
@@ -212,12 +212,13 @@ def _queues_in(settings: bytes) -> Elsewhere:
 async def locate(queues: QueueContext, topic: Topic, ids: list[str]) -> dict[str, Located]:
     """Those of the messages that a bounded number of reads finds; none after a store error."""
     try:
-        return await _read_located(queues, topic, ids)
+        return await read_located(queues, topic, ids)
     except SimpulError:
         return {}
 
 
-async def _read_located(queues: QueueContext, topic: Topic, ids: list[str]) -> dict[str, Located]:
+async def read_located(queues: QueueContext, topic: Topic, ids: list[str]) -> dict[str, Located]:
+    """Like `locate`, but raises store errors."""
     located = {}
     for _ in range(_PAGES_MAX):
         if not ids:

@@ -27,7 +27,16 @@ class Letter(NamedTuple):
     """Its steps and signals, as they are stored."""
     unresumable: str
     """Why a redrive skips it; empty if it does not."""
-    child_topics: str
+
+    @property
+    def original_id(self) -> str:
+        """Its id in the queue in which it has died."""
+        return self.headers.get("dead-id", self.id)
+
+    @property
+    def parent(self) -> tuple[str | None, str | None, str | None]:
+        """The topic, subscription and id of its parent, as far as its headers have them."""
+        return self.headers.get("parent-topic"), self.headers.get("parent-subscription"), self.headers.get("parent-id")
 
 
 class Claim(NamedTuple):
@@ -50,6 +59,12 @@ class Claim(NamedTuple):
     def skip_reasons(self) -> dict[str, str]:
         """Why each of the jobs that cannot resume is skipped, by its id."""
         return {letter.id: letter.unresumable for letter in self.letters if letter.unresumable}
+
+
+def reasons_by_id(unresumable: list[bytes] | None) -> dict[str, str]:
+    """Why jobs may not run again, from the list of ids and reasons in the reply of a script."""
+    texts = [text.decode() for text in unresumable or ()]
+    return dict(zip(texts[::2], texts[1::2], strict=True))
 
 
 def _headers_in(message: Message) -> dict[str, str]:
@@ -80,7 +95,6 @@ def letter_of(claimed: Record) -> Letter:
         claimed.reason == "redrive",
         journal,
         claimed.unresumable,
-        claimed.child_topics,
     )
 
 

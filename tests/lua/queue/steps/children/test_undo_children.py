@@ -74,27 +74,71 @@ async def test_rerun_reports_children_that_it_leaves_to_the_wind_down(
     assert await job.skipped("c") == ["parent_undone"]
 
 
-async def test_rerun_reports_children_in_a_dead_letter_topic(job: Parent) -> None:
+async def test_rerun_marks_children_in_a_dead_letter_topic(job: Parent) -> None:
     await job.ask("/queue/settings", topic="c", dead_letter_topic="other")
     await job.start()
     await die_of_children(job, 2)
     await job.advance()
-    response = await rerun(job)
-    assert (response["child_topics"], response["warning"][:12]) == (["other"], "2 dead child")
+    assert list(await rerun(job)) == ["jobs"]
+    assert (await job.skipped("other"), await job.run_children()) == (["parent_undone"] * 2, [])
+    assert (await job.ask("/queue/{topic}", topic="other"))["ready"] == 2
+
+
+@pytest.mark.parametrize("moved", [None, "t", "c"])
+async def test_restart_marks_dead_children_before_it_responds(job: Parent, moved: str | None) -> None:
+    if moved:
+        await job.ask("/queue/settings", topic=moved, dead_letter_topic="other")
+    await job.start()
+    await die_of_children(job)
+    await job.advance()
+    response = await job.ask("/queue/redrive", topic="other" if moved == "t" else "t", restart=True)
+    assert (response["redriven"], response.get("warning")) == (1, None)
+    assert (await job.skipped("other" if moved == "c" else "c"), await job.run_children()) == (["parent_undone"], [])
+    assert await job.resumes()
+
+
+async def test_restart_to_another_topic_marks_dead_grandchildren(job: Parent) -> None:
+    await job.start()
+    await job.await_children(1)
+    await die_of_children(await job.take("c"), topic="other")
+    assert await job.resumes()
+    await job.children(1)
+    await job.send("bury")
+    await job.ask("/queue/redrive", topic="t", to="new", restart=True)
+    assert await job.skipped("other") == await job.skipped("c") == ["parent_undone"]
+
+
+async def test_wind_down_marks_old_children_if_the_restarting_node_fails(job: Parent) -> None:
+    def fail() -> None:
+        raise OutcomeUnknown(reason="Redis is busy")
+
+    await job.start()
+    await die_of_children(job)
+    job.node.scripts.before["queue.undo_children"] = fail
+    assert (await job.ask("/queue/redrive", topic="t", restart=True))["child_topics"] == ["c"]
+    await job.advance()
+    assert await job.skipped("c") == ["parent_undone"]
 
 
 @pytest.mark.parametrize("dead_letter_topic", [None, "other"])
-async def test_restart_names_the_topic_of_a_dead_child_that_can_still_run(
+async def test_restart_of_a_whole_topic_skips_the_children_of_its_parents(
     job: Parent, dead_letter_topic: str | None
 ) -> None:
     await job.ask("/queue/settings", topic="t", dead_letter_topic=dead_letter_topic)
     await job.start()
-    await die_of_children(job)
+    await die_of_children(job, 2, topic="t")
     await job.advance()
-    response = await job.ask("/queue/redrive", topic=dead_letter_topic or "t", restart=True)
-    assert (response["child_topics"], "can still run" in response["warning"]) == (["c"], True)
-    await job.advance()
-    assert (await job.skipped("c"), await job.run_children()) == ([], [0])
+    assert await job.skipped(dead_letter_topic or "t", restart=True) == ["parent_dead"] * 2
+    assert await job.resumes()
+    assert (job.id, await job.run_children(topic="t")) == ("j", [])
+
+
+async def test_restart_of_a_child_by_its_id_runs_it_although_its_parent_is_dead(job: Parent) -> None:
+    await job.start()
+    await die_of_children(job, topic="t")
+    child_id = (await job.ask("/queue/export", topic="t"))["messages"][0]["id"]
+    assert child_id.startswith("child-")
+    assert (await job.skipped("t", ids=[child_id], restart=True), await job.run_children(topic="t")) == ([], [0])
 
 
 async def test_restart_does_not_warn_of_children_that_have_succeeded(job: Parent) -> None:
