@@ -32,6 +32,7 @@
 local Idempotency = require("lib.idempotency")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Batches = require("queue.lib.jobs.batches")
+local EarlyExpiry = require("queue.lib.publishing.early_expiry")
 local MessageList = require("queue.lib.publishing.message_list")
 local Options = require("queue.lib.publishing.options")
 local Store = require("queue.lib.publishing.store")
@@ -100,6 +101,12 @@ local function last_id()
 end
 if closes and Store.count_new(queue, 1, last_id, {}) == 0 then
   return { FIELD_INVALID, "then.id" }
+end
+if MessageList.has_delay(messages) then
+  local too_late = EarlyExpiry.first_refusal({ queue }, messages, ARGV.options)
+  if too_late then
+    return too_late
+  end
 end
 local present = {}
 local refusal, excess = Store.admit(queue, count - repeated, id_of, present)

@@ -23,6 +23,7 @@
 -- topic's own queue. If the node's list is out of date, the reply TOPIC_SUBSCRIBED gives it the current one.
 local Clock = require("lib.clock")
 local Idempotency = require("lib.idempotency")
+local EarlyExpiry = require("queue.lib.publishing.early_expiry")
 local FanOut = require("queue.lib.publishing.fan_out")
 local LentRoom = require("queue.lib.publishing.lent_room")
 local MessageList = require("queue.lib.publishing.message_list")
@@ -44,6 +45,12 @@ if not is_current then
   return FanOut.refuse_subscribed(config)
 end
 local messages = ARGV.batch ~= "" and cmsgpack.unpack(ARGV.batch) or { ARGV.id, ARGV.delay_ms, ARGV.data }
+if MessageList.has_delay(messages) then
+  local too_late = EarlyExpiry.first_refusal(queues, messages, ARGV.options)
+  if too_late then
+    return too_late
+  end
+end
 local count, present = #messages / MessageList.stride, {}
 if ARGV.lender ~= "" then
   for _, queue in ipairs(queues) do

@@ -92,7 +92,7 @@ if not has_all_keys then
 end
 local queue = Queue.with_settings(KEYS.queue, packed_settings, now_digits + 0)
 queue.now_digits, queue.reserves = now_digits, reserves
-local refusal, excess, present = PublishMessages.check(queue, messages)
+local refusal, excess, present = PublishMessages.check(queue, messages, ARGV.options)
 if refusal then
   return refusal
 end

@@ -1,6 +1,5 @@
 """Topics that this node knows, and calls of scripts on them."""
 
-import asyncio
 from typing import Any
 
 from simpul_server.api.names import NOT_REPEATED, RequestIdentity, encode_name
@@ -52,10 +51,6 @@ class Topic:
         """Whether the latest consumer that was willing to wait found no message at first."""
         self.wakes_early_from = 0.0
         """The earliest time at which a publish may wake a consumer in advance (see `WaitingConsumers.wake_early`)."""
-        self.retention_read: tuple[tuple[str, ...], asyncio.Task[Any]] | None = None
-        """The latest read of the retention: the subscriptions that it covers, and its asyncio task (see
-        `early_expiry`).
-        """
         self.ready = self.partition.ready + name
         self.queue_keys: tuple[bytes, ...] = tuple(getattr(self.partition, kind) + name for kind in QUEUE_KEYS)
 

@@ -260,11 +260,6 @@ class QueueCalls(BaseRunner):
         reply = self.evalsha(self.scripts["queue.count"], [self.partition.fence, *keys], [self.fence, 1, 1])
         return Reply(reply[0].decode(), reply[1:])
 
-    def retention(self, topic: str) -> Reply:
-        keys = [self.partition.fence, self.keys_of(topic, "")["settings"]]
-        reply = self.evalsha(self.scripts["queue.retention"], keys, [self.fence])
-        return Reply(reply[0].decode(), reply[1:])
-
     def schedule(
         self,
         next_at: int | str,

@@ -99,12 +99,12 @@ async def test_a_queue_is_found_by_its_name_in_keys(direct_node: DirectNode) -> 
     assert topics.stored_as("t") is topics.get("t") is not topics.get("t", "s")
 
 
-async def test_publish_costs_one_call_and_a_delayed_one_also_a_read(direct_node: DirectNode) -> None:
+async def test_publish_costs_one_call_also_with_a_delay(direct_node: DirectNode) -> None:
     await publish(direct_node, 1)
     await publish(direct_node, 2, delay_ms=60_000)
     await direct_node.ask_another("/queue/settings", topic="t", rate_per_s=100)
     await publish(direct_node, 3)
-    assert direct_node.scripts.calls == ["queue.publish", "queue.retention", "queue.publish", "queue.publish"]
+    assert direct_node.scripts.calls == ["queue.publish", "queue.publish", "queue.publish"]
 
 
 async def test_only_what_was_stored_counts_as_published(direct_node: DirectNode) -> None:

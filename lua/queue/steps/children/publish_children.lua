@@ -28,6 +28,7 @@
 -- counts those that are published (see queue/lib/steps/children). A repeated call skips them.
 local Limits = require("limits")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
+local EarlyExpiry = require("queue.lib.publishing.early_expiry")
 local LentRoom = require("queue.lib.publishing.lent_room")
 local MessageList = require("queue.lib.publishing.message_list")
 local Options = require("queue.lib.publishing.options")
@@ -56,6 +57,12 @@ if queue.config.max_length then
 end
 if repeated < 0 or count <= 0 then
   return { OK, batch.positions, batch.pending, 0 }
+end
+if MessageList.has_delay(messages) then
+  local too_late = EarlyExpiry.first_refusal({ queue }, messages, ARGV.options)
+  if too_late then
+    return too_late
+  end
 end
 -- Returns the id of the n-th child that this call publishes, from 1. Messages that are already published do not count.
 local function id_of(nth)

@@ -16,6 +16,7 @@ from simpul_server.error_registry import (
     BatchClosed,
     BatchTooLarge,
     BatchUnknown,
+    ExpiresBeforeDue,
     FieldInvalid,
     PayloadTooLarge,
     StoreNearlyFull,
@@ -27,7 +28,7 @@ from simpul_server.limits import BATCH_OPEN_MS_DEFAULT, BATCH_OPEN_MS_MAX, PUBLI
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.jobs.find_batch import FIND_BATCH
-from simpul_server.queue.publishing import early_expiry, outgoing
+from simpul_server.queue.publishing import outgoing
 from simpul_server.queue.publishing.duplicates import ExistingMessage, describe_existing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.publishing.publish import check_ids
@@ -91,8 +92,6 @@ class BatchPublished(msgspec.Struct):
     differs: bool | UnsetType = UNSET
     """True if earlier requests with this `id` had other messages, or another number of them. Those stay, so `ids` may
     name messages that do not exist. Given only then."""
-    warning: str | UnsetType = UNSET
-    """Given if a message expires before it is due."""
     existing: list[ExistingMessage] | UnsetType = UNSET
     """With `describe_duplicates`: the message that has the id of each of `duplicates`, if there are any."""
 
@@ -102,7 +101,16 @@ class BatchPublished(msgspec.Struct):
     name="publishBatch",
     memory=NEW_WORK,
     needs=(Need("queue:publish", "topic"),),
-    errors=(BatchClosed, BatchTooLarge, BatchUnknown, PayloadTooLarge, StoreNearlyFull, TopicFull, TopicPaused),
+    errors=(
+        BatchClosed,
+        BatchTooLarge,
+        BatchUnknown,
+        ExpiresBeforeDue,
+        PayloadTooLarge,
+        StoreNearlyFull,
+        TopicFull,
+        TopicPaused,
+    ),
     payload_field="messages",
     examples=(
         Example(
@@ -185,8 +193,6 @@ async def _publish(
 ) -> BatchPublished:
     """`messages` and `ids` end with the message that follows, if there is one."""
     topic = queues.topics.get(request.topic)
-    is_delayed = any(map(early_expiry.is_delayed, request.messages))
-    check = await early_expiry.start_check(queues, topic) if is_delayed else None
     reply = await queues.topics.call(
         BATCH,
         topic,
@@ -210,9 +216,6 @@ async def _publish(
         stored_count += 1
     queues.rates.published(topic, stored_count)
     response = BatchPublished(reply.name, ids, duplicates, reply.total, then_id, repeated if request.id else UNSET)
-    if check:
-        new = (message for message, stored in zip(request.messages, reply.stored, strict=True) if stored == _STORED)
-        response.warning = check.warning(new)
     if request.describe_duplicates and duplicates:
         payloads = {message_id: message.data for message_id, message in zip(ids, request.messages, strict=True)}
         with Changes(are_made=True):

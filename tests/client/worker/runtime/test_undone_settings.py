@@ -2,21 +2,16 @@
 
 import enum
 import json
-import re
 import time
 from urllib.request import urlopen
 
 import pytest
-from click.testing import CliRunner
-from simpul import Simpul, current_job
-from simpul.cli.main import cli
+from simpul import Simpul, SimpulError, current_job
 from simpul.queue.hints import log_publish_warning
-from simpul.transport.call import Call
 from simpul.worker import task_schedules
 
 from tests.client.worker import drained
 from tests.client.worker.running import until, workers_of
-from tests.harness.support import wait_until
 
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
 HOUR = 3600
@@ -90,39 +85,25 @@ WAYS_TO_PUBLISH = {
     "coalesce": lambda _, task: task.options(key="k", coalesce=True).enqueue(),
     "batch": lambda sp, task: sp.batch([task.call()], then=task.options(delay=0).call()),
     "group": in_group,
-    "child": as_child,
 }
 
 
 @pytest.mark.parametrize("way", WAYS_TO_PUBLISH)
-def test_delay_beyond_the_retention_is_logged_once_for_each_topic(sp, caplog, way):
-    for topic in ("{a}", "{b}"):
-        task = sp.task(sp.topic(topic, retention=HOUR))(noop).options(delay=2 * HOUR)
-        for _ in range(2):
-            WAYS_TO_PUBLISH[way](sp, task)
-    assert len(caplog.messages) == 2
-    assert all("expires before it is due" in warning for warning in caplog.messages)
+def test_delay_beyond_the_retention_is_refused(sp, way):
+    topic = sp.topic("{a}", retention=HOUR)
+    with pytest.raises(SimpulError, match="would never be delivered"):
+        WAYS_TO_PUBLISH[way](sp, sp.task(topic)(noop).options(delay=2 * HOUR))
+    assert topic.status().delayed == 0
 
 
-@pytest.mark.parametrize("elapsed", [400, 900], ids=["still delayed", "also due"])
-def test_status_and_metric_show_an_early_expiry_for_an_hour_after_the_topic_is_empty(sp, movable_url, elapsed):
-    def status(*flags):
-        return CliRunner().invoke(cli, ["queue", "status", "late", "--url", movable_url, *flags]).stdout
-
-    def has_metric():
-        with urlopen(f"{movable_url}/metrics") as response:  # noqa: S310 - the test's own node
-            return re.search(rb"simpul_topic_expired_total{.*late.*} 1.0", response.read())
-
-    topic = sp.topic("late")
-    late = {"topic": "late", "data": 1, "delay_ms": 600_000, "ttl_ms": 300_000}  # publish() refuses these times
-    sp._call(Call("/queue/publish", json.dumps(late).encode()))
-    sp.advance(elapsed)
-    assert topic.consume() == []
-    assert "expired     1\n" in status()
-    assert json.loads(status("--json"))["expired"] == 1
-    wait_until(has_metric, "the metric")
-    sp.advance(HOUR + 1)
-    wait_until(lambda: not topic.status().exists, "the removal of the empty topic")
+def test_child_with_a_delay_beyond_the_retention_waits_for_a_longer_retention(sp, caplog):
+    topic = sp.topic("late", retention=HOUR)
+    as_child(sp, sp.task(topic)(noop).options(delay=2 * HOUR))
+    assert (topic.status().delayed, "expires_before_due" in caplog.text) == (0, True)
+    topic.configure(retention=3 * HOUR)
+    sp.advance(11)
+    sp.drain()
+    assert topic.status().delayed == 1
 
 
 def test_decorator_with_coalesce_keeps_one_periodic_job(sp):
