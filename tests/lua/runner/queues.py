@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from simpul_server.api.names import RequestIdentity
+from simpul_server.queue.notes import join_notes
 from simpul_server.queue.publishing.outgoing import pack_texts
 from simpul_server.queue.records import message_of
 from simpul_server.queue.topics import QUEUE_KEYS
@@ -61,10 +62,16 @@ class Claim(NamedTuple):
     """Id, delivered, record and reason of each."""
 
 
+def _payload_of(record: bytes) -> bytes:
+    """The payload as scripts see it, which includes the notes."""
+    message = message_of(record)
+    return join_notes(message.data, message.notes)
+
+
 def deliveries_of(fields: list[Any]) -> list[Delivered]:
     groups = zip(*[iter(fields)] * 4, strict=True)
     return [
-        Delivered(message_id.decode(), receipt.decode(), attempt, bytes(message_of(record).data))
+        Delivered(message_id.decode(), receipt.decode(), attempt, _payload_of(record))
         for message_id, receipt, attempt, record in groups
     ]
 
