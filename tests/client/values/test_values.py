@@ -8,6 +8,7 @@ from datetime import UTC, date, datetime, time, timedelta, timezone
 from decimal import Decimal
 from enum import StrEnum
 from pathlib import Path
+from types import MappingProxyType
 from typing import Annotated, Any, Generic, NamedTuple, TypeVar
 from zoneinfo import ZoneInfo
 
@@ -15,7 +16,17 @@ import attrs
 import msgspec
 import pytest
 from dateutil import tz
-from pydantic import AfterValidator, BaseModel, ConfigDict, Field, HttpUrl, SecretStr, field_serializer, model_validator
+from pydantic import (
+    AfterValidator,
+    BaseModel,
+    ConfigDict,
+    Field,
+    HttpUrl,
+    PlainSerializer,
+    SecretStr,
+    field_serializer,
+    model_validator,
+)
 from simpul.common.payload import encode
 from simpul.common.payload.notes import ValueChanged, is_value_refusal
 from simpul.common.payload.values import pack, pack_result, unpack, unpack_result
@@ -89,6 +100,10 @@ class History(BaseModel):
     times: deque[datetime]
 
 
+class Calendar(BaseModel):
+    days: Annotated[dict[str, datetime], AfterValidator(MappingProxyType), PlainSerializer(dict)]
+
+
 class Meeting(BaseModel, frozen=True):
     at: datetime
 
@@ -140,6 +155,7 @@ def round_trip(value: Any, kind: Any) -> Any:
         (dict[str, int], Counter(a=1)),
         (dict[int, Decimal], OrderedDict({7: Decimal("9.90")})),
         (set[int], frozenset({1, 2})),
+        (set[int | str], {*range(50), *map(str, range(50))}),
         (Path, Path("/a")),
         (datetime, datetime(2030, 1, 1, tzinfo=UTC)),
         (datetime, datetime(2030, 1, 1, tzinfo=timezone(timedelta(hours=2)))),
@@ -160,6 +176,7 @@ def test_value_with_an_equal_copy_needs_no_notes(kind: Any, value: Any) -> None:
         (list[datetime], lambda at: [at.astimezone(UTC), at, at.astimezone(UTC)], lambda times: times[1]),
         (tuple[int, datetime], lambda at: (1, at), lambda pair: pair[1]),
         (History, lambda at: History(times=deque([at])), lambda history: history.times[0]),
+        (Calendar, lambda at: Calendar(days={"a": at}), lambda calendar: calendar.days["a"]),
         (set[datetime], lambda at: {at, datetime(1999, 1, 1, tzinfo=ZoneInfo("Asia/Tokyo"))}, max),
         (frozenset[Meeting], lambda at: frozenset({Meeting(at=at)}), lambda meetings: next(iter(meetings)).at),
         (dict[datetime, int], lambda at: {at: 1, datetime(1999, 1, 1, tzinfo=UTC): 2}, max),
