@@ -60,12 +60,6 @@ def _has_only_subscriptions(found: Elsewhere) -> bool:
     return bool(found.subscriptions) and not (found.dead_letter_topic or found.source_topics or found.withheld)
 
 
-def log_publish_warning(topic: str, warning: str | None) -> None:
-    """Logs an early expiry once for each topic. Other warnings are about a query, which only a gateway adds."""
-    if warning and "expires before it is due" in warning:
-        warn_once(topic, "%s", warning)
-
-
 class _Response(msgspec.Struct):
     elsewhere: Elsewhere | None = None
 

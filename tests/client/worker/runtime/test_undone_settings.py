@@ -1,13 +1,10 @@
 """Settings that undo each other, or what an operator has chosen, cause one warning."""
 
 import enum
-import json
 import time
-from urllib.request import urlopen
 
 import pytest
 from simpul import Simpul, SimpulError, current_job
-from simpul.queue.hints import log_publish_warning
 from simpul.worker import task_schedules
 
 from tests.client.worker import drained
@@ -184,9 +181,3 @@ async def test_running_worker_warns_when_another_program_erases_its_coalesce(sp,
         await until(sp.topic("checks").schedules, "the schedule")
         sp.topic("checks").schedule("noop", task.call(), **YEARLY)
         await until(lambda: "lacks coalesce=True" in caplog.text, "the warning")
-
-
-def test_api_key_that_a_gateway_appends_to_a_publish_is_not_logged(movable_url, caplog):
-    with urlopen(f"{movable_url}/queue/publish?key=gateway", b'{"data":1}') as response:  # noqa: S310 - the test's node
-        log_publish_warning("default", json.load(response)["warning"])
-    assert caplog.messages == []
