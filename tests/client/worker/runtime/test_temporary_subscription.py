@@ -175,6 +175,20 @@ async def test_unsubscribe_that_refuses_an_extension_is_not_undone_after_the_lea
     assert not topic.status().subscriptions
 
 
+async def test_idle_counts_from_the_last_use_and_not_from_the_start_of_the_outage(sp, name, proxy, pass_time):
+    topic = sp.topic(name())
+    async with during_handler(proxy, topic, idle=600) as client:
+        (worker,) = (worker for worker in running if worker.deliveries.client is client)
+        (delivery,) = worker.deliveries.held
+        await delivery.message.ack()
+        pass_time(100)
+        proxy.refuse()
+        pass_time(501)
+        topic.unsubscribe("live")  # in place of the node
+        proxy.heal()
+    assert topic.status().subscriptions == ("live",)
+
+
 async def test_worker_that_starts_after_the_expiry_subscribes_again(sp, name, proxy):
     topic = sp.topic(name())
     client, _, _ = await subscribed(proxy, topic, idle=600)
