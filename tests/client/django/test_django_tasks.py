@@ -100,6 +100,34 @@ def test_task_with_a_cleanup_waits_if_it_is_removed_or_needs_other_arguments(
     assert output.split() == ["READY", "READY", "refund", "FAILED"]
 
 
+MISFITS = f"""{SETUP}
+from django_tasks.signals import task_finished
+import shop
+
+finished = []
+task_finished.connect(lambda task_result, **_: finished.append(task_result.task.name), weak=False)
+results = [shop.new_argument.enqueue("EUR", rate=2), shop.refused.enqueue(), shop.new_argument.enqueue()]
+shop.refused.get_backend().client.run_workers(burst=True)
+print(*(result.task.get_result(result.id).status for result in results), *finished)
+"""
+REFUSED = """
+@task
+def refused():
+    current_job().on_failure("refund", task_call(refund))
+    refused.get_backend().client.lock("stock", shared="false")
+"""
+
+
+@pytest.mark.slow
+def test_task_with_an_unknown_argument_or_a_refused_call_waits_and_does_not_finish(
+    urls: list[str], name: Callable[[], str], tmp_path: Path
+) -> None:
+    (tmp_path / "shop.py").write_text(ORDERS + REFUSED)
+    command = [sys.executable, "-c", MISFITS, urls[0], name()]
+    output = subprocess.check_output(command, cwd=tmp_path, text=True, timeout=START_MOST_S)
+    assert output.split() == ["READY", "READY", "FAILED", "new_argument"]
+
+
 SHARED_POOL = """
 import functools
 shared_client = functools.cache(Redis.from_url)
