@@ -2,29 +2,53 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Any
 
 import msgspec
 
-from simpul.common.payload import decode
-from simpul.common.payload.sdk_models import decode_or_construct, encode_all_fields, encode_set_fields, is_sdk_model
-from simpul.common.payload.value_changes import differences
+from simpul.common.payload import decode, encode
+from simpul.common.payload.comparison import compare
+from simpul.common.payload.sdk_models import (
+    decode_or_construct,
+    encode_all_fields,
+    encode_set_fields,
+    has_sdk_model,
+    is_sdk_model,
+)
+from simpul.common.payload.values import Packed, pack_result
 
 MISMATCH_ADVICE = "annotate the full type, as in -> ParsedChatCompletion[City], or return a dict"
 
 
-def stored_form(result: Any, kind: Any) -> Any:
-    """The result as JSON without the unset fields of its SDK models, if that is read back equal, or else unchanged.
-    Raises TypeError or ValueError for a result that does not fit its type in any form.
-    """
-    raw = encode_set_fields(result)
+def packed(result: Any, kind: Any) -> Packed:
+    """Raises what `encode` raises. An SDK may return its own subclass of the declared model, which is read as that."""
+    json = _stored_json(result, kind)
+    if is_sdk_model(type(result)) and kind in type(result).__mro__[1:]:
+        return Packed(json)
+    return pack_result(result, kind, json=json, read=read)
+
+
+def read(raw: bytes | msgspec.Raw, kind: Any) -> Any:
+    """`decode`, but it constructs the SDK models that fail validation, as their SDK does."""
     try:
-        copy = decode(raw, kind)
+        return decode(raw, kind)
     except ValueError:
-        if _is_valid(encode_all_fields(result), kind):
-            return result  # that form passes validation, so a replay need not construct it
-        copy = decode_or_construct(raw, kind)
-    return result if any(differences(result, copy, "")) else msgspec.Raw(raw)
+        if has_sdk_model(kind):
+            with suppress(TypeError, ValueError):  # the error of the validation says more
+                return decode_or_construct(raw, kind)
+        raise
+
+
+def _stored_json(result: Any, kind: Any) -> bytes:
+    """Without the unset fields of its SDK models, if that is read back equal."""
+    with suppress(Exception):  # storing and reading the ordinary form reports the error
+        json = encode_set_fields(result)
+        # If only the full form passes validation, a replay need not construct that one.
+        may_omit_fields = _is_valid(json, kind) or not _is_valid(encode_all_fields(result), kind)
+        if may_omit_fields and not compare(result, read(json, kind), "", tuples_as_lists=True).change:
+            return json
+    return encode(result)
 
 
 def _is_valid(raw: bytes, kind: Any) -> bool:
@@ -33,17 +57,3 @@ def _is_valid(raw: bytes, kind: Any) -> bool:
     except ValueError:
         return False
     return True
-
-
-def constructed(raw: bytes | msgspec.Raw, kind: Any, returned: Any) -> Any:
-    """Reads a result that has failed validation. Raises ValueError, also if the function has `returned` something
-    else in place of an SDK model, such as a dict.
-    """
-    copy = decode_or_construct(raw, kind)
-    if returned is msgspec.UNSET:  # a replay
-        return copy
-    for difference in differences(returned, copy, "the result"):
-        declared = type(difference.arrived)
-        if is_sdk_model(declared) and not isinstance(difference.given, declared):
-            raise ValueError(difference.text)
-    return copy

@@ -49,10 +49,6 @@ class TurnDict(TypedDict):
     reply: ChatCompletion
 
 
-class Point(msgspec.Struct):
-    x: int
-
-
 class Provider:
     """Responds to every request with `response`."""
 
@@ -66,8 +62,7 @@ class Provider:
 
 
 @pytest.fixture
-def provider(monkeypatch: pytest.MonkeyPatch) -> Iterator[Provider]:
-    monkeypatch.setattr("simpul.steps.entries._changed_results", set())
+def provider() -> Iterator[Provider]:
     provider = Provider()
     with provider.server, provider.client:
         yield provider
@@ -228,9 +223,8 @@ class OwnCompletion(ChatCompletion):
         (Wrapper, lambda reply: Wrapper(reply=reply)),
         (ParsedChatCompletion[City], lambda reply: ParsedChatCompletion[City].model_construct(**dict(reply))),
         (ChatCompletion, lambda reply: reply.choices[0].message),
-        (ChatCompletion, lambda reply: reply.to_dict(warnings=False)),
     ],
-    ids=["own model", "own subclass", "inside an own model", "generic", "other class", "dict"],
+    ids=["own model", "own subclass", "inside an own model", "generic", "other class"],
 )
 def test_other_invalid_results_are_rejected_in_every_run(
     sp: SimpulFixture, provider: Provider, kind: Any, convert: Any
@@ -256,9 +250,10 @@ def test_stored_result_does_not_fit_another_sdk_model_after_a_deploy(
     assert "does not fit" in str(job.status().reason)
 
 
-def test_unset_fields_stay_if_the_model_is_not_read_back_equal(sp: SimpulFixture, provider: Provider) -> None:
-    _, seen = run_twice(sp, lambda: current_job().step("ask", typed(ChatCompletionMessage | dict, provider.ask)))
-    assert seen == [provider.ask().model_dump(mode="json")] * 2
+def test_sdk_model_that_would_be_read_as_a_dict_makes_the_job_wait(sp: SimpulFixture, provider: Provider) -> None:
+    job, seen = run_twice(sp, lambda: current_job().step("ask", typed(ChatCompletionMessage | dict, provider.ask)))
+    assert (seen, len(provider.server.requests)) == ([], 1)
+    assert "as dict instead of ChatCompletion" in str(job.status().error)
 
 
 def test_unannotated_step_and_job_result_keep_the_unset_fields(sp: SimpulFixture, provider: Provider) -> None:
@@ -270,32 +265,6 @@ def test_unannotated_step_and_job_result_keep_the_unset_fields(sp: SimpulFixture
     job = agent.enqueue()
     sp.drain()
     assert stored_result(sp, job) == job.status().result == provider.ask().model_dump(mode="json")
-
-
-@pytest.mark.parametrize(
-    ("make", "change"),
-    [
-        (lambda reply: reply, "the result would arrive as dict instead of ChatCompletion"),
-        (lambda _: [City(name="Paris")], "the result[0] would arrive as dict instead of City"),
-        (lambda reply: {"turn": Turn(reply)}, "the result['turn'] would arrive as dict instead of Turn"),
-        (lambda _: (1, Point(2)), "the result[1] would arrive as dict instead of Point"),
-        (lambda reply: (1, {"reply": reply.to_dict()}), None),
-    ],
-)
-def test_step_without_a_return_type_warns_once_if_a_record_becomes_a_dict(
-    sp: SimpulFixture, provider: Provider, caplog: Log, make: Any, change: str | None
-) -> None:
-    run_twice(sp, lambda: [current_job().step(f"ask {n}", lambda: make(provider.ask())) for n in range(2)])
-    assert [change in message and "return type" in message for message in caplog.messages] == [True] * bool(change)
-
-
-def test_each_lambda_of_a_job_gets_its_own_warning(sp: SimpulFixture, provider: Provider, caplog: Log) -> None:
-    def body() -> None:
-        current_job().step("city", lambda: City(name="Paris"))
-        current_job().step("point", lambda: Point(1))
-
-    run_twice(sp, body)
-    assert len(caplog.messages) == 2
 
 
 @pytest.mark.parametrize(
