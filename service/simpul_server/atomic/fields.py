@@ -121,8 +121,6 @@ class MessagePublished(msgspec.Struct, tag_field="op", tag="queue.publish", omit
     """Id of the message."""
     duplicate: bool = False
     """Whether the topic already had a message with this id. If so, the new one was not stored."""
-    warning: str | UnsetType = UNSET
-    """Given if the message expires before it is due."""
 
 
 class ValuePut(msgspec.Struct, tag_field="op", tag="cache.put"):
