@@ -16,7 +16,7 @@ children    runs `jobs`, on the second topic if `elsewhere`. It uses `child` if 
             A job may have `options`, and is called `copies` times
 on_failure  stores a call of the only one of its `jobs`
 catch       runs `body`, and after a stored failure `undo`. Then it raises that failure if `is_saga`, or continues.
-            With `any_error` it also catches errors that are not stored, which is a bug of the program
+            With `any_error` it catches the errors of plain steps instead. Only the Python interpreters have that
 """
 
 import itertools

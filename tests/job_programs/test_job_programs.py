@@ -19,6 +19,8 @@ CI_SEEDS = (4, 8, 9, 11, 30)
 """The seeds that CI runs. Among them, only 30 uses SQLAlchemy's outbox and a stop timeout."""
 WITH_KNOWN_BUGS = COMMITS["0.5.0"]
 """Its workers show that the model finds real bugs."""
+WITHOUT_STORED_FAILURES = COMMITS["0.18.0"]
+"""Its workers run a plain step again after the job has caught that step's error."""
 
 
 @pytest.fixture(scope="module")
@@ -62,13 +64,11 @@ def _step(name: str, *failures: str) -> dict[str, object]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("kind", ["async", "typescript"])
-def test_model_finds_that_a_saga_of_plain_steps_compensates_and_completes(
-    kind: str, shared: trial.Servers, tmp_path: Path
-) -> None:
+def test_model_finds_that_a_saga_compensates_and_completes_if_its_failure_is_not_stored(tmp_path: Path) -> None:
     saga = {"op": "catch", "name": "saga", "body": [_step("ship", "fail")], "undo": [_step("refund")]}
     job = Job("job", [saga | {"is_saga": True, "any_error": True}])
-    violations, _ = trial.run(Scenario(0, [job], [Worker(kind)], []), shared, tmp_path)
+    with trial.servers(tmp_path, WITHOUT_STORED_FAILURES) as servers:
+        violations, _ = trial.run(Scenario(0, [job], [Worker("async", is_old=True)], []), servers, tmp_path / "trial")
     assert [rule for rule, _ in violations] == ["no_job_compensates_and_completes", "replays_ask_for_all_stored_steps"]
     assert all("refund" in text for _, text in violations)
 

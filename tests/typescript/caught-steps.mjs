@@ -157,8 +157,9 @@ test("a job whose earlier release stored the handler's step but no failure finis
 
 /** What `examine` returns for the error of a step, in the first run and in a replay. */
 async function examined(t, error, examine) {
+  const { flaky } = shop(error);
   const context = await durable(t, async (job) => {
-    await job.step("ship", () => rethrow(error)).catch((caught) => context.events.push(examine(caught)));
+    await job.step("ship", flaky("ship")).catch((caught) => context.events.push(examine(caught)));
     if (context.events.length === 1) await job.step("note", () => {}).then(() => assert.fail());
   });
   await context.job.result();

@@ -36,6 +36,8 @@ class Expected:
     """Whether a lock is acquired or released beside another call. Timing then decides the order in a replay."""
     late_choice_from: float = math.inf
     """When a late worker first has to order a child, a retry or a new wait among other events."""
+    deferred_timeout_from: float = math.inf
+    """When the first timeout ends that the last release would have started later, after an earlier sleep or wait."""
 
     @property
     def is_ambiguous(self) -> bool:
@@ -134,7 +136,11 @@ class _Job:
             self._end(first)
 
     def _start_timers(self) -> None:
+        expected = self._expected
+        first_pause = next((call for call in self._calls if call.kind in ("sleep", "wait")), None)
         for call in self._calls:
+            if call.kind == "wait" and call is not first_pause and call.ends_at == math.inf:
+                expected.deferred_timeout_from = min(expected.deferred_timeout_from, self._now + call.hours)
             call.ends_at = min(call.ends_at, self._now + call.hours)
 
     def _sent_at(self, signal: str) -> float:
@@ -180,4 +186,5 @@ def expected_of(program: Program) -> Expected:
         ambiguous_from=min([*differences, *(run.ambiguous_from for run in runs)]),
         has_concurrent_lock=any(run.has_concurrent_lock for run in runs),
         late_choice_from=min(run.late_choice_from for run in runs),
+        deferred_timeout_from=min(run.deferred_timeout_from for run in runs),
     )

@@ -121,11 +121,11 @@ const operations = {
 
   on_failure: (run, operation) => run.job.onFailure(operation.name, ...callsOf(run, operation)),
 
-  async catch(run, { body, undo, is_saga, any_error }) {
+  async catch(run, { body, undo, is_saga }) {
     try {
       await sequence(run, body);
     } catch (error) {
-      if (!(any_error || error instanceof StepFailed || error instanceof JobFailed)) throw error;
+      if (!(error instanceof StepFailed || error instanceof JobFailed)) throw error;
       await sequence(run, undo);
       if (is_saga) throw error;
     }

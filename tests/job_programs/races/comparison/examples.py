@@ -11,6 +11,8 @@ class Example(NamedTuple):
     """Some effects of the right ledger, with their hours. With a correction, all of them."""
     correction: str | None = None
     end: str = "done"
+    is_corrected_by_nodes: bool = False
+    """Then the correction also applies to the last release's workers."""
 
 
 _CHARGES = [
@@ -46,7 +48,12 @@ EXAMPLES = {
     ),
     "repeated sleep beside a wait": Example(Program([poll("paid", 1)], {"paid": 5}), {"paid got paid": 5}),
     "repeated sleep alone": Example(Program([sleep("tick", 1), sleep("tick", 1)], {}), {"after tick": 1}, end="failed"),
-    "deferred timeouts": Example(Program([_ESCALATION], {}), {}, end="waiting"),
+    "timeouts beside a wait": Example(
+        Program([_ESCALATION], {}),
+        {"first got nothing": 1, "second got nothing": 2, "race won by 1": 2},
+        correction="every timeout starts when its wait is stored",
+        is_corrected_by_nodes=True,
+    ),
     "late for two children": Example(
         Program([race("race", [child("slow", 4)], [child("fast", 2)])], {}, 10), {"race won by 1": 10}
     ),

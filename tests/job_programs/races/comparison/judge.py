@@ -1,4 +1,4 @@
-"""Compares the ledgers of a release, of this checkout, and of each mix of their nodes and workers."""
+"""Compares the ledgers of a release, of this checkout, and of both releases' workers on the nodes of the checkout."""
 
 import math
 import re
@@ -19,7 +19,7 @@ from tests.typescript.package import bundle_client
 RELEASE = LATEST
 """The corrections are relative to it."""
 RELEASED, CHECKOUT = "release", "checkout"
-OLD_WORKER, NEW_WORKER = "old worker on new node", "new worker on old node"
+OLD_WORKER, ALTERNATING = "old worker on new node", "alternating workers"
 
 
 @dataclass
@@ -37,10 +37,9 @@ class Judge:
         old, new = self.old_worker, self.new_worker
         on_old_node, on_new_node = {RELEASED: [old]}, {CHECKOUT: [new]}
         if self.has_mixes:
-            on_old_node[NEW_WORKER] = [new]
             on_new_node[OLD_WORKER] = [old]
-            on_new_node["alternating workers, old first"] = [old, new]
-            on_new_node["alternating workers, new first"] = [new, old]
+            on_new_node[f"{ALTERNATING}, old first"] = [old, new]
+            on_new_node[f"{ALTERNATING}, new first"] = [new, old]
         return ledgers_of(program, self.old_node, on_old_node) | ledgers_of(program, self.new_node, on_new_node)
 
     def check_example(self, example: Example) -> str:
@@ -56,9 +55,9 @@ def compare_example(example: Example, ledgers: dict[str, Ledger]) -> str:
     listed = Ledger([(hour, name) for name, hour in example.effects.items()], example.end)
     for setup, ledger in others.items():
         _require_single_effects(setup, ledger)
-        if example.correction is None or setup == OLD_WORKER:
+        if example.correction is None or (setup == OLD_WORKER and not example.is_corrected_by_nodes):
             _require_same(setup, ledger, released)
-        elif setup == CHECKOUT:
+        elif setup == CHECKOUT or example.is_corrected_by_nodes:
             _require_same(setup, ledger, listed)
         else:
             _require_mix_of(setup, ledger, released, listed)
@@ -71,8 +70,8 @@ def compare_example(example: Example, ledgers: dict[str, Ledger]) -> str:
 
 
 def compare_generated(expected: Expected, ledgers: dict[str, Ledger]) -> str:
-    """The ledgers must agree until the first hour that depends on timing."""
-    until = min(expected.ambiguous_from, expected.late_choice_from)
+    """The ledgers must agree until the first hour that depends on timing, or on a timeout that began earlier."""
+    until = min(expected.ambiguous_from, expected.late_choice_from, expected.deferred_timeout_from)
     others = dict(ledgers)
     released = others.pop(RELEASED)
     for setup, ledger in others.items():
@@ -83,6 +82,8 @@ def compare_generated(expected: Expected, ledgers: dict[str, Ledger]) -> str:
         assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"
     if until == math.inf:
         return "same"
+    if until == expected.deferred_timeout_from:
+        return "same until a timeout"
     return "same until a tie" if until == expected.ambiguous_from else "same until a late worker's choice"
 
 

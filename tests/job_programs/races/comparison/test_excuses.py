@@ -6,8 +6,8 @@ import pytest
 
 from tests.job_programs.races.comparison.examples import Example
 from tests.job_programs.races.comparison.judge import (
+    ALTERNATING,
     CHECKOUT,
-    NEW_WORKER,
     OLD_WORKER,
     RELEASED,
     compare_example,
@@ -23,9 +23,14 @@ def ledger(**hours: int) -> Ledger:
 
 
 OLD, NEW = ledger(charge=1, remind=5), ledger(charge=1, ship=5)
-LEDGERS = {RELEASED: OLD, OLD_WORKER: OLD, CHECKOUT: NEW, NEW_WORKER: NEW}
+LEDGERS = {RELEASED: OLD, OLD_WORKER: OLD, CHECKOUT: NEW, ALTERNATING: NEW}
 CORRECTED = Example(Program([], {}), {"charge": 1, "ship": 5}, correction="the job ships")
 OTHER_REPLAY = [["packed"], ["paid", "packed"]]
+EXCUSES = {
+    "tie": Expected(ambiguous_from=5),
+    "late": Expected(late_choice_from=5),
+    "timeout": Expected(deferred_timeout_from=5),
+}
 
 PLANTED = {
     "missing effect": ledger(ship=5),
@@ -36,7 +41,7 @@ PLANTED = {
 }
 
 
-@pytest.mark.parametrize("setup", [CHECKOUT, NEW_WORKER])
+@pytest.mark.parametrize("setup", [CHECKOUT, ALTERNATING])
 @pytest.mark.parametrize("planted", PLANTED.values(), ids=PLANTED)
 def test_correction_does_not_hide_another_difference(setup: str, planted: Ledger) -> None:
     compare_example(CORRECTED, LEDGERS)
@@ -51,7 +56,7 @@ def test_difference_needs_a_correction_and_a_new_worker() -> None:
         compare_example(CORRECTED, LEDGERS | {OLD_WORKER: NEW})
 
 
-@pytest.mark.parametrize("excuse", [Expected(ambiguous_from=5), Expected(late_choice_from=5)], ids=["tie", "late"])
+@pytest.mark.parametrize("excuse", EXCUSES.values(), ids=EXCUSES)
 @pytest.mark.parametrize("planted", [*PLANTED.values(), replace(NEW, runs=OTHER_REPLAY)], ids=[*PLANTED, "replay"])
 def test_timing_excuses_only_other_effects_from_its_hour_on(excuse: Expected, planted: Ledger) -> None:
     with pytest.raises(AssertionError, match=CHECKOUT):
@@ -68,5 +73,5 @@ def test_concurrent_lock_excuses_only_the_order_of_a_replay(planted: Ledger) -> 
     with pytest.raises(AssertionError, match="one run got"):
         compare_generated(Expected(), reordered)
     compare_generated(excuse, reordered)
-    with pytest.raises(AssertionError, match=NEW_WORKER):
-        compare_generated(excuse, reordered | {NEW_WORKER: planted})
+    with pytest.raises(AssertionError, match=ALTERNATING):
+        compare_generated(excuse, reordered | {ALTERNATING: planted})
