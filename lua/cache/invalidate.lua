@@ -8,7 +8,7 @@
 -- Replies:
 --   OK removed: how many of the keys existed
 --   VERSION_MISMATCH version:digits: the key has this version, 0 = it does not exist
---   FILL_SUPERSEDED: the lease expired, a later one was granted, or the key was written or removed
+--   FILL_SUPERSEDED: a later lease was granted, or the key was written or removed
 -- Complexity: O(n) with n keys, at most 1000; a value whose lease ends is written again
 local Entry = require("cache.lib.entry")
 local FillLease = require("cache.lib.fill_lease")

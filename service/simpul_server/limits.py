@@ -214,9 +214,13 @@ MGET_BYTES_MAX = 32 * 1024 * 1024
 MPUT_MAX = 1_000
 TAGS_MAX = 16
 """Tags of one value."""
+MAKER_MAX = 2**32 - 1
+"""The highest number for the function that has computed a value."""
 FILL_MS_MIN = 50
 FILL_MS_MAX = 60_000
 """How long one caller may take to compute a missing value while others wait for it."""
+FILL_TOKEN_MS = 600_000
+"""How long a slower caller may still store that value."""
 PREFIX_BYTES_MIN = 3
 """A shorter prefix may match nearly all keys, so it is accepted only together with `all`."""
 PREFIX_REMOVED_MAX = 100_000

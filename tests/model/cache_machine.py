@@ -6,6 +6,8 @@ from typing import Any
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, precondition, rule
 
+from simpul_server.cache.near.reading import parsed
+from simpul_server.limits import FILL_TOKEN_MS
 from tests.lua.runner import Reply
 from tests.model.world import MOMENT_MS, World, mark
 
@@ -31,6 +33,10 @@ class Value:
 class Lease:
     token: str
     until: int
+    kept_until: int
+    """When the entry that holds the token expires, unless it has a value that lasts longer."""
+    earlier: "Lease | None"
+    """The expired lease that this one follows. Its token is still valid, too."""
     removed_tags: set[str] = field(default_factory=set)
     """The tags removed since, within the moment in which the lease was granted."""
 
@@ -64,7 +70,7 @@ class CacheMachine(World):
     def lease(self, key: str) -> Lease | None:
         """The latest fill lease, even an expired one: its token is valid until its entry is gone."""
         lease = self.leases.get(key)
-        return lease if lease and (self.there(key) or lease.until > self.now) else None
+        return lease if lease and (self.there(key) or lease.kept_until > self.now) else None
 
     def shown_version(self, key: str) -> int:
         value = self.there(key)
@@ -146,9 +152,11 @@ class CacheMachine(World):
             stale_ms=kept * MOMENT_MS,
             fill_token=token,
         )
+        while lease and lease.token != token:
+            lease = lease.earlier
         if if_version not in ("", version):
             assert reply == ("version_mismatch", [str(version).encode()])
-        elif token and (lease is None or lease.token != token or lease.removed_tags & tags):
+        elif token and (lease is None or lease.removed_tags & tags):
             assert reply == ("fill_superseded", [])
         else:
             assert reply.code == "ok"
@@ -182,7 +190,7 @@ class CacheMachine(World):
         is_shown = value is not None and self.is_fresh(value, stale)
         assert (entry != b"") == is_shown
         if value and is_shown:
-            assert entry.partition(b" ")[2] == value.data
+            assert parsed(entry, 0.0, 0).value == value.data
         if is_fresh and (not early or is_leased):
             assert state == b"fresh"
         elif is_leased:
@@ -193,7 +201,8 @@ class CacheMachine(World):
             assert state == b"granted"
             if lease:
                 self.old_tokens.append(lease.token)
-            self.leases[key] = Lease(token.decode(), self.now + fill)
+            kept = fill if value else FILL_TOKEN_MS // MOMENT_MS
+            self.leases[key] = Lease(token.decode(), self.now + fill, self.now + kept, lease)
 
     @rule(keys=st.lists(KEYS, min_size=1, max_size=4), request_id=REQUESTS)
     def invalidate(self, keys: list[str], request_id: str) -> None:

@@ -26,6 +26,14 @@ function Admission.kept_time(outcome, reserved_ms)
   return stored[Idempotency.admitted_at] or reserved_ms or no_time
 end
 
+-- Removes a stored outcome if it is that of an admission at `admitted_ms`, so that its request id counts again.
+function Admission.forget(outcome, admitted_ms)
+  local packed = redis.call("GET", outcome)
+  if packed and cmsgpack.unpack(packed)[Idempotency.admitted_at] == admitted_ms then
+    redis.call("UNLINK", outcome)
+  end
+end
+
 -- Builds one item of the list `limits` for admit_to_all. `may_begin` says whether a missing log may be created.
 function Admission.parse_limit(key, limit, per_ms, cost, is_short_of_memory)
   return { key = key, limit = tonumber(limit), per_ms = tonumber(per_ms), cost = tonumber(cost), may_begin = is_short_of_memory ~= "1" }

@@ -10,7 +10,7 @@ from simpul_server.api.response_guarantees import STORED
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.fields import FOR_EVER_MS, Lifetime, Tags
-from simpul_server.error_registry import KeyAbsent, StoreNearlyFull
+from simpul_server.error_registry import KeyAbsent, StoreNearlyFull, TagKeysWanted
 from simpul_server.store.scripts.script_call import Script
 
 EXPIRE = Script("cache.expire", needs_memory=True)
@@ -23,7 +23,7 @@ class ExpireRequest(msgspec.Struct, forbid_unknown_fields=True):
     ttl_ms: Lifetime | None = None
     """Lifetime in milliseconds from now. Without it, the value stays until it is removed."""
     tags: Tags | UnsetType = UNSET
-    """Tags of this value. They replace its earlier tags."""
+    """Tags of this value, which replace its earlier tags. Without any, it keeps those."""
     request_id: RequestId | None = None
 
 
@@ -39,7 +39,7 @@ class ExpirySet(msgspec.Struct):
     name="expireValue",
     memory=NEW_WORK,
     needs=(Need("cache:write", "key"), Need("cache:write", "tags")),
-    errors=(KeyAbsent, StoreNearlyFull),
+    errors=(KeyAbsent, StoreNearlyFull, TagKeysWanted),
     examples=(Example({"key": "k", "ttl_ms": 60_000}, ExpirySet(68_719_476_737)),),
 )
 async def expire(caches: CacheContext, request: ExpireRequest) -> ExpirySet:

@@ -40,6 +40,8 @@ RESPONSE_TEXTS = {
         "Milliseconds, counted from when the request was sent, for which the reader may serve this value itself. "
         "Only with `max_age_ms`."
     ),
+    "maker": "The `maker` of the value's put, if that had one.",
+    "notes": "The `notes` of the value's put, if that had any.",
     "absent": "True if it is known that there is no value, because of `negative_ttl_ms`.",
 }
 """Meaning of a field in every request or response that has it, unless the field has its own description."""

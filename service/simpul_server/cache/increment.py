@@ -24,7 +24,7 @@ class IncrementRequest(msgspec.Struct, forbid_unknown_fields=True):
     ttl_ms: Lifetime | None = None
     """Lifetime in milliseconds, if there was no value. An existing value keeps its lifetime."""
     tags: Tags | UnsetType = UNSET
-    """Tags of this value. They replace its earlier tags."""
+    """Tags of this value, which replace its earlier tags. Without any, it keeps those."""
     request_id: RequestId | None = None
     must_exist: bool | UnsetType = UNSET
     """Refuses a missing value instead of counting it as 0."""

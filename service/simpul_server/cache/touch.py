@@ -10,7 +10,7 @@ from simpul_server.api.response_guarantees import STORED
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.fields import Lifetime, Tags
-from simpul_server.error_registry import KeyAbsent
+from simpul_server.error_registry import KeyAbsent, TagKeysWanted
 from simpul_server.store.scripts.script_call import Script
 
 TOUCH = Script("cache.touch")
@@ -23,8 +23,7 @@ class TouchRequest(msgspec.Struct, forbid_unknown_fields=True):
     ttl_ms: Lifetime
     """Shortest remaining lifetime in milliseconds. The lifetime never becomes shorter than before."""
     tags: Tags | UnsetType = UNSET
-    """Tags of this value. An invalidation by a tag that you leave out may miss the value after its original
-    lifetime."""
+    """Tags of this value from now on. Without any, it keeps its earlier tags."""
     request_id: RequestId | None = None
 
 
@@ -42,7 +41,7 @@ class Touched(msgspec.Struct):
     name="touchValue",
     memory=BEGUN,
     needs=(Need("cache:write", "key"), Need("cache:write", "tags")),
-    errors=(KeyAbsent,),
+    errors=(KeyAbsent, TagKeysWanted),
     examples=(Example({"key": "k", "ttl_ms": 60_000}, Touched(68_719_476_737, 60_000)),),
 )
 async def touch(caches: CacheContext, request: TouchRequest) -> Touched:

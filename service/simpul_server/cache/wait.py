@@ -4,7 +4,7 @@ import asyncio
 from typing import Annotated
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.memory_classes import STORES_NOTHING
@@ -41,6 +41,7 @@ class ChangedValue(msgspec.Struct):
     """The latest value, byte for byte as it was stored; null if there is none."""
     version: int
     """0 if there is no value."""
+    notes: msgspec.Raw | UnsetType = UNSET
 
 
 class ChangedValues(msgspec.Struct):
@@ -90,7 +91,8 @@ async def _changed(caches: CacheContext, known: dict[str, int]) -> list[ChangedV
     keys, changed, size_bytes = list(known), list[ChangedValue](), 0
     for start in range(0, len(keys), _LARGE_VALUES_AT_ONCE):
         for value in await _changed_among(caches, known, keys[start : start + _LARGE_VALUES_AT_ONCE]):
-            if (size_bytes := size_bytes + len(value.value)) > MGET_BYTES_MAX:
+            size_bytes += len(value.value) + len(value.notes or b"")
+            if size_bytes > MGET_BYTES_MAX:
                 return changed
             changed.append(value)
     return changed
@@ -98,5 +100,5 @@ async def _changed(caches: CacheContext, known: dict[str, int]) -> list[ChangedV
 
 async def _changed_among(caches: CacheContext, known: dict[str, int], keys: list[str]) -> list[ChangedValue]:
     entries = zip(keys, await read_entries(caches, GetManyRequest(keys, "strong")), strict=True)
-    found = (ChangedValue(key, entry.value, entry.version or 0) for key, entry in entries)
+    found = (ChangedValue(key, entry.value, entry.version or 0, entry.notes) for key, entry in entries)
     return [value for value in found if value.version != known[value.key]]

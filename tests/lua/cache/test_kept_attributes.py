@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 import pytest
 
+from simpul_server.cache.near.reading import parsed
 from tests.lua.runner import Reply, Runner
 
 TTL_MS, STALE_MS, TOUCHED_MS = 100_000, 50_000, 300_000
@@ -84,7 +85,7 @@ KEEPING_EVICTABLE = SAME_VALUE | {"expire": Change(lambda run: run.call("cache.e
 def test_evictable_value_stays_evictable_after_a_change(run: Runner, change: Change) -> None:
     run.call("cache.put_with_options", "a", value=b"1", ttl_ms=TTL_MS, stale_ms=STALE_MS, evictable=1)
     change.apply(run)
-    assert run.redis.get(run.key("entry", "a")).endswith(b".e 1")
+    assert parsed(run.redis.get(run.key("entry", "a")), 0.0, 0).is_evictable
 
 
 def test_touch_keeps_a_running_fill_lease(run: Runner) -> None:

@@ -5,12 +5,24 @@ from typing import Any
 
 import msgspec
 
+from simpul_server.api.names import RequestIdentity
 from simpul_server.cache.near.reading import parsed
-from tests.lua.runner.base import CHANNEL, BaseRunner, Reply
+from tests.harness.in_process.script_replies import kept_commands_of
+from tests.lua.runner.base import CHANNEL, CLUSTER, BaseRunner, Reply
 
 
 class CacheCalls(BaseRunner):
     """Calls cache scripts."""
+
+    def call_with_keys(
+        self, script_name: str, key: str, repeated_keys: list[bytes], *, request_id: str = "", **args: Any
+    ) -> Reply:
+        """Like `call`, for a script whose repeated Redis keys do not have the name of the cache key."""
+        script = self.scripts[script_name]
+        identity = RequestIdentity(request_id.encode(), request_id.encode(), self.keep_ms)
+        known = (self.partition, key.encode(), identity, CLUSTER, self.fence.encode())
+        reply = self._send(script, kept_commands_of(script, script).make(*known, repeated_keys, (), **args))
+        return Reply(reply[0].decode(), reply[1:])
 
     def put(self, key: str, value: bytes = b"1", ttl_ms: int = 0, if_version: int | str = "", **args: Any) -> Reply:
         return self.call("cache.put", key, value=value, ttl_ms=ttl_ms, if_version=if_version, **args)
@@ -55,7 +67,7 @@ class CacheCalls(BaseRunner):
         given = {"fence": self.fence, "channel": CHANNEL, "value": value, "ttl_ms": ttl_ms, "if_version": if_version}
         given |= {"stale_ms": stale_ms, "fill_token": fill_token, "name": key, "keep_ttl": keep_ttl, "guarded": guarded}
         given |= {"fingerprint": of_request, "keep_ms": self.keep_ms}
-        argv = [given.get(declared.name, 0) for declared in script.args]
+        argv = [given.get(declared.name, declared.default or "") for declared in script.args]
         reply = self.evalsha(script, [*keys, *(self.key("tag", tag) for tag in tags)], argv)
         return Reply(reply[0].decode(), reply[1:])
 

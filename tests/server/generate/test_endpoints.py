@@ -14,7 +14,7 @@ def test_new_operation_gets_a_row_and_a_section_at_the_end_of_its_group() -> Non
     section = text[text.index("### POST /cache/touch") : text.index("## Groups")]
     assert section.count("###") == 1
     assert "<!-- fields of TouchRequest -->" in section
-    assert "Errors of its own: [key_absent](errors.md#key_absent)." in section
+    assert "Errors of its own: [key_absent](errors.md#key_absent), [tag_keys_wanted]" in section
     assert "| [`POST /cache/touch`](#post-cachetouch) | Extend " in endpoint_table(text)
     assert with_sections(text) == text
 

@@ -3,10 +3,11 @@
 from typing import Annotated
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.memory_classes import BEGUN
-from simpul_server.api.names import Name, RequestIdentity, encode_name, identity_of
+from simpul_server.api.names import Name, RequestIdentity, encode_name, identity_of, request_id_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
@@ -17,6 +18,7 @@ from simpul_server.limits import PER_MS_MAX, RATE_MAX
 from simpul_server.store.scripts.script_call import Script
 
 CORRECT_RATE_LIMIT = Script("cache.correct_rate_limit")
+REFUND_RATE_LIMIT = Script("cache.refund_rate_limit")
 _TIME_MS_MAX = 2**52
 """Sums of such a time and a duration are still exact in Lua."""
 
@@ -36,6 +38,8 @@ class CorrectRateLimitRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Required, here or as `Idempotency-Key`. Use one id for each cost, so that it is corrected once."""
     name: Name | None = None
     """The name of a limit in /cache/rate-limits."""
+    admission_id: Name | UnsetType = UNSET
+    """The `request_id` of the allowed request. After a refund, a request with that id counts again."""
 
 
 class RateLimitCorrected(msgspec.Struct):
@@ -57,18 +61,26 @@ class RateLimitCorrected(msgspec.Struct):
         ),
     ),
 )
-async def correct_rate_limit(caches: CacheContext, request: CorrectRateLimitRequest) -> RateLimitCorrected:
+async def correct_rate_limit(
+    caches: CacheContext, request: CorrectRateLimitRequest, caller: Caller = PRESENT
+) -> RateLimitCorrected:
     """Replace the estimated cost of an allowed request by the real one."""
     if request.request_id is None:
         raise FieldMissing(field="request_id")
     name = encode_name("name", request.name) if request.name else b""
     place = place_of_count(caches, request.key, request.per_ms, name)
-    identity = identity_of(CORRECT_RATE_LIMIT.name, request, request.request_id)
+    # With or without `admission_id`, it is the same correction.
+    correction = msgspec.structs.replace(request, admission_id=UNSET)
+    identity = identity_of(CORRECT_RATE_LIMIT.name, correction, request.request_id)
+    admission_outcomes = []
+    if request.admission_id is not UNSET and request.change < 0:
+        admission_outcomes.append(place.partition.outcome + _stored_id(request.admission_id, caller))
     reply = await caches.scripts.call(
-        CORRECT_RATE_LIMIT,
+        REFUND_RATE_LIMIT if admission_outcomes else CORRECT_RATE_LIMIT,
         place,
         # Only the outcome prevents a second refund, so a client cannot shorten its lifetime.
         RequestIdentity(identity.key_suffix, identity.fingerprint),
+        keys=admission_outcomes,
         per_ms=request.per_ms,
         admitted_ms=request.admitted_ms,
         change=request.change,
@@ -79,3 +91,9 @@ async def correct_rate_limit(caches: CacheContext, request: CorrectRateLimitRequ
     if memory.points_above is not None:
         memory.meter.count(ADMISSION_BYTES)
     return RateLimitCorrected(reply.applied)
+
+
+def _stored_id(admission_id: str, caller: Caller) -> bytes:
+    """The id under which the admission's outcome is stored. Each client of an API key has its own ids."""
+    encoded = encode_name("admission_id", admission_id)
+    return request_id_of(caller.access.client, admission_id).encode() if caller.access.client else encoded

@@ -46,9 +46,9 @@ def test_waiter_takes_over_the_fill_when_the_lease_expires(node: NodeProcess, ke
     first = get(node, key, fill_ms=200)
     second = get(node, key, fill_ms=30_000)
     assert second["fill_token"] != first["fill_token"]
+    assert put(node, key, 2, fill_token=second["fill_token"])["ok"] is True
     late = node.post("/cache/put", {"key": key, "value": 1, "fill_token": first["fill_token"]})
     assert (late.status, late.json["code"], late.json["ok"]) == (412, "fill_superseded", False)
-    assert put(node, key, 2, fill_token=second["fill_token"])["ok"] is True
 
 
 def test_waiter_takes_over_the_fill_when_the_lease_is_released(node: NodeProcess, key: str) -> None:
