@@ -193,7 +193,7 @@ test("getOrPut returns the cached value if its early refresh fails", async (t) =
   assert.match(log.warnings[0], /keeps its cached value.*no database/);
 });
 
-test("getOrPut warns of a function that outlasts computeMs, but not of an invalidation", async (t) => {
+test("getOrPut warns of a refused value only if its function has outlasted computeMs", async (t) => {
   const respond = ({ fill_ms }) =>
     fill_ms ? [200, { found: false, fill_token: "1" }] : refusal(409, "fill_superseded");
   const { cache, log } = await mocked(t, respond);

@@ -1,10 +1,12 @@
 // `localCache`. test_package.py runs this beside the installed package.
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { beforeEach, test } from "node:test";
 
 import { Simpul } from "simpul";
 
-import { advanceLeases, client, gate, mockNode, shorten, until } from "./helpers.mjs";
+import { advanceLeases, client, gate, internals, mockNode, shorten, until } from "./helpers.mjs";
+
+beforeEach(() => void (internals("transport/handovers").handovers.latestAt = -Infinity));
 
 const WRITTEN = { version: 2, invalidated: 1, value: 2, results: [] };
 const found = (fresh_ms = 60_000) => [200, { value: [1], found: true, version: 1, source: "redis", fresh_ms }];
@@ -86,4 +88,35 @@ for (const [name, write] of Object.entries(WRITES)) {
 
 test("an invalid size is refused", () => {
   for (const localCache of [true, -1, 1.5]) assert.throws(() => new Simpul({ localCache }), /localCache/);
+});
+
+const HANDOVERS = {
+  "a lock": ["/lock/acquire", { granted: true, token: 1 }],
+  "a delivery": ["/queue/consume", { messages: [{ receipt: "r" }] }],
+  "a job's status": ["/queue/find", { state: "done" }],
+  "an empty consume": ["/queue/consume", { messages: [] }],
+};
+for (const [name, [handoverPath, response]] of Object.entries(HANDOVERS)) {
+  const isHandover = name !== "an empty consume";
+  test(`after ${name} of any client, reads accept ${isHandover ? "no" : "an"} earlier copy`, async (t) => {
+    const [local, plain] = [await clientOf(t), await clientOf(t, () => found(), 0)];
+    const { address } = await mockNode(t, () => [200, response]);
+    await local.cache.get("a");
+    await client(t, { urls: address }).sp.call(handoverPath, {});
+    for (const { cache } of [local, local, plain]) await cache.get("a");
+    const isLimited = [...local.reads, ...plain.reads].map(({ max_age_ms }) => max_age_ms < 60_000);
+    assert.deepEqual(isLimited, isHandover ? [false, true, true] : [false, false]);
+  });
+}
+
+test("an integer beyond 2^53 keeps its digits in a miss, a shared read, a copy and a batch", async (t) => {
+  const { cache } = client(t, { localCache: 10 }).sp;
+  const row = { id: 2n ** 60n + 1n };
+  const values = [await cache.getOrPut("local/large", {}, () => row)];
+  values.push(await cache.getOrPut("local/large", { refresh: true }, () => row));
+  values.push(...(await Promise.all([cache.get("local/large"), cache.get("local/large")])));
+  values.push(await cache.get("local/large"));
+  const others = Array.from({ length: 250 }, (_, index) => `local/none-${index}`);
+  values.push((await cache.getMany(["local/large", ...others], { strong: true })).get("local/large"));
+  assert.deepEqual(values, Array(6).fill(row));
 });

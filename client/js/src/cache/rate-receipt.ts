@@ -60,6 +60,7 @@ export function corrections(receipt: string | undefined, cost: number, name: str
     admitted_ms: parsed.admitted_ms,
     change: cost - estimateOf(limit),
     request_id: correctionId(parsed, limit),
+    admission_id: cost < estimateOf(limit) ? parsed.request.request_id : undefined,
   }));
 }
 
