@@ -191,7 +191,7 @@ def test_a_name_is_not_made_of_an_address_in_memory() -> None:
 def test_different_texts_never_make_the_same_key(template: str) -> None:
     texts = ["".join(letters) for length in range(3) for letters in itertools.product("%:25é{\udce9", repeat=length)]
     name = NameTemplate(template, lambda a, b: None)
-    keys = {name.fill_unambiguously((a, b), {}) for a in texts for b in [*texts, None, True, False]}
+    keys = {name.fill_unambiguously((a, b), {})[0] for a in texts for b in [*texts, None, True, False]}
     assert len({key.encode() for key in keys}) == len(texts) * (len(texts) + 3)
 
 

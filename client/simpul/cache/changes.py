@@ -7,10 +7,11 @@ from typing import Any
 
 import msgspec
 
-from simpul.api_types import FILL_S_MAX, GET_MANY_MAX, ChangedValues, WaitForValuesRequest
+from simpul.api_types import FILL_S_MAX, GET_MANY_MAX, ChangedValue, ChangedValues, WaitForValuesRequest
 from simpul.cache.cache_calls import Entry
 from simpul.common.clock import steady_s
-from simpul.common.payload.unfit_items import raising_item, value_or_error
+from simpul.common.payload.unfit_items import raising_item
+from simpul.common.payload.values import unpack_result
 from simpul.common.seconds import Seconds, seconds_to_wait, to_ms
 from simpul.transport.call import Call, Flow, call
 
@@ -26,7 +27,7 @@ def changes(versions: Mapping[str, int], wait: Seconds | None, kind: Any) -> Flo
             batch = {key: versions[key] for key in keys[start : start + GET_MANY_MAX]}
             reply = yield _waiting(batch, min(left_s, FILL_S_MAX))
             for change in msgspec.json.decode(reply.body, type=ChangedValues).changed:
-                changed[change.key] = _entry(change.value, change.version, kind) if change.version else None
+                changed[change.key] = _entry(change, kind) if change.version else None
         left_s = ends_at - steady_s()
         if changed or not keys or left_s < 0.001:
             return changed
@@ -40,10 +41,11 @@ class _UnfitEntry(Entry):
         return iter((self.value, self.version))
 
 
-def _entry(raw: msgspec.Raw, version: int, kind: Any) -> Entry:
-    value = value_or_error(raw, kind)
-    record = _UnfitEntry if isinstance(value, Exception) else Entry
-    return record(value, version)
+def _entry(change: ChangedValue, kind: Any) -> Entry:
+    try:
+        return Entry(unpack_result(change.value, kind, change.notes, "the value"), change.version)
+    except Exception as error:  # a validator of the program may raise anything
+        return _UnfitEntry(error, change.version)
 
 
 def _waiting(versions: dict[str, int], wait_s: float) -> Call:

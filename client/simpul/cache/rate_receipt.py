@@ -75,6 +75,7 @@ def corrections(receipt: str | None, cost: int, name: str | None) -> list[api_ty
             admitted_ms=parsed.admitted_ms,
             change=cost - limit.cost,
             request_id=_correction_id(parsed, limit),
+            admission_id=parsed.request.request_id if cost < limit.cost else None,
         )
         for limit in _select_limits(parsed.request, name)
     ]

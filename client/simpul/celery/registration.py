@@ -1,4 +1,4 @@
-"""All that importing `simpul.celery` changes in Celery and kombu. None of it affects other brokers or backends.
+"""All that importing `simpul.celery` changes in Celery and kombu. Other brokers and backends work as before.
 
 The `celery` command loads this at every start, so it does not import the client.
 """
@@ -13,7 +13,7 @@ from typing import Any
 from celery import Celery
 from celery.app import utils
 from celery.app.backends import BACKEND_ALIASES
-from celery.signals import worker_init
+from celery.signals import task_prerun, worker_init
 from kombu.transport import TRANSPORT_ALIASES
 
 from simpul.celery.url_parts import with_key
@@ -29,6 +29,7 @@ def register() -> None:
         TRANSPORT_ALIASES[scheme] = "simpul.celery.transport:Transport"
         BACKEND_ALIASES[scheme] = "simpul.celery.backend:Backend"
     worker_init.connect(_allow_mingle)
+    task_prerun.connect(_record_handover)
     Celery.send_task = _exposing_retry(Celery.send_task)
     for name in ("maybe_sanitize_url", "sanitize_url"):  # in Celery 5.6, and from 5.7 on
         if hasattr(utils, name):
@@ -40,6 +41,13 @@ def _allow_mingle(**_: Any) -> None:
     from celery.worker.consumer.mingle import Mingle  # noqa: PLC0415 - programs that only send tasks do not need it
 
     Mingle.compatible_transports.add("simpul")
+
+
+def _record_handover(**_: Any) -> None:
+    """A task's reads of the cache must see what was written before it was sent, also in a child of the pool."""
+    from simpul.transport import handovers  # noqa: PLC0415 - it imports the client
+
+    handovers.record()
 
 
 def _exposing_retry(send_task: Callable[..., Any]) -> Callable[..., Any]:

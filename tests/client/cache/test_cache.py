@@ -16,7 +16,7 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, Simpul
-from simpul.api_types import FILL_S_MAX
+from simpul.api_types import FILL_S_MAX, FILL_TOKEN_S
 from simpul.cache.cache_calls import Read, invalidate, take_over_lease
 from simpul.cache.reader import CacheReader
 from simpul.transport.call import Flow
@@ -328,26 +328,6 @@ def test_a_value_has_the_type_that_the_function_returns(programs: list[Program],
     wait_until(is_repaired, "the value that does not fit to be computed anew")
 
 
-@pytest.mark.slow
-def test_a_result_that_comes_too_late_is_not_cached_but_the_next_one_is(
-    programs: list[Program], sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture, client_clock
-) -> None:
-    key, begun = name(), list[int]()
-
-    @programs[0](key, ttl=60, compute=0.05)
-    def slow() -> int:
-        begun.append(1)
-        if len(begun) == 1:
-            time.sleep(0.1)  # the lease expires in Redis
-            client_clock.advance(20)  # below the longest lease, so that the next one grows
-        return len(begun)
-
-    assert slow() == 1
-    assert sp.get(key, strong=True) is None
-    assert re.search(rf"{key} is not cached: the function took \S+ s, and had 0\.05 s", caplog.text)
-    assert [slow(), slow()] == [2, 2]
-
-
 LONG_WAIT_S = 3600
 
 
@@ -369,7 +349,7 @@ def contended_key(sp: Simpul, name: Name, client_clock, monkeypatch: pytest.Monk
     return key
 
 
-@pytest.mark.parametrize(("function_s", "warnings"), [(0, 0), (2 * FILL_S_MAX, 1)], ids=["fast", "slow"])
+@pytest.mark.parametrize(("function_s", "warnings"), [(0, 0), (FILL_TOKEN_S, 1)], ids=["fast", "slow"])
 def test_slow_function_warning_does_not_count_the_wait_for_another_caller(
     programs: list[Program], sp: Simpul, contended_key: str, caplog, client_clock, *, function_s: float, warnings: int
 ) -> None:
@@ -380,7 +360,7 @@ def test_slow_function_warning_does_not_count_the_wait_for_another_caller(
         return 1
 
     assert superseded() == 1
-    reported = re.findall(r"the function took (\S+) s", caplog.text)
+    reported = re.findall(r"its function took (\S+) s", caplog.text)
     assert len(reported) == warnings
     assert all(function_s <= float(seconds) < LONG_WAIT_S for seconds in reported)
 
@@ -399,19 +379,21 @@ def test_failed_function_releases_a_fill_lease_that_it_got_after_a_long_wait(
 
 
 def test_fill_lease_grows_if_it_expired_before_its_response_was_handled(
-    sp: Simpul, name: Name, caplog, client_clock, monkeypatch: pytest.MonkeyPatch
+    sp: Simpul, name: Name, client_clock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    real_read = CacheReader.read
+    real_read, leases_s = CacheReader.read, list[float]()
 
     def read_in_busy_program(reader: CacheReader, key: str, **options: Any) -> Flow[Read]:
         response = yield from real_read(reader, key, **options)
-        yield from invalidate([key])  # ends the lease, as its expiry would
+        leases_s.append(options["fill"])
         client_clock.advance(10)
         return response
 
     monkeypatch.setattr(CacheReader, "read", read_in_busy_program)
-    assert sp.cached(name(), ttl=60, compute=10)(lambda: 1)() == 1
-    assert "and had 10 s. The next one may take" in caplog.text
+    function = sp.cached(name(), ttl=60, compute=10)(lambda: 1)
+    assert function() == function() == 1
+    assert leases_s[0] == 10
+    assert leases_s[1] >= 20
 
 
 async def test_a_method_is_cached_by_its_object_and_the_result_for_some_arguments_can_be_removed(

@@ -31,15 +31,32 @@ def remaining(sp, key):
 
 
 @pytest.mark.parametrize(("estimate", "real"), [(400, 100), (400, 400), (1, 0), (0, 300), (400, 5000)])
-async def test_correction_replaces_the_estimate_once_also_after_a_retried_admission(client, name, estimate, real):
+async def test_repeated_correction_replaces_the_estimate_once(client, name, estimate, real):
     key = name()
     await done(client.rate_limit(key, **QUOTA, cost=500))
-    for _ in range(2):
-        verdict = await done(client.rate_limit(key, **QUOTA, cost=estimate, request_id=key))
+    verdicts = [await done(client.rate_limit(key, **QUOTA, cost=estimate, request_id=key)) for _ in range(2)]
+    for verdict in verdicts:
         assert await done(client.correct_rate_limit(verdict.receipt, cost=real)) == real - estimate
     with pytest.raises(RequestIdReused, match="already corrected"):
         await done(client.correct_rate_limit(verdict.receipt, cost=real + 1))
     assert (await done(client.rate_limit(key, **QUOTA, cost=0))).remaining == max(500 - real, 0)
+
+
+@pytest.mark.parametrize(("real", "left"), [(0, 600), (100, 500), (400, 600), (450, 550)])
+async def test_retry_with_the_same_request_id_counts_again_only_after_a_refund(client, name, real, left):
+    key = name()
+    verdict = await done(client.rate_limit(key, **QUOTA, cost=400, request_id=key))
+    await done(client.correct_rate_limit(verdict.receipt, cost=real))
+    for _ in range(2):
+        await done(client.rate_limit(key, **QUOTA, cost=400, request_id=key))
+    assert (await done(client.rate_limit(key, **QUOTA, cost=0))).remaining == left
+
+
+def test_retry_after_the_refund_of_one_limit_counts_towards_all(sp, name):
+    key = name()
+    sp.correct_rate_limit(sp.rate_limits(key, LIMITS, request_id=key).receipt, cost=0, name=TOKENS)
+    sp.rate_limits(key, LIMITS, request_id=key)
+    assert remaining(sp, key) == [8, 600, 1600]
 
 
 def test_correction_changes_each_limit_of_its_name_and_no_other(sp, name):
@@ -167,6 +184,10 @@ def test_typescript_corrects_costs_and_shares_receipts_with_python(sp, name, url
           const { receipt } = await sp.rateLimits(`${key} names`, [{ limit: 10, perMs, name }]);
           assert.equal(await sp.correctRateLimit(receipt, { cost: 0, name }), -1);
         }
+        const job = { limit: 1, perMs, requestId: `${key} job` };
+        await sp.correctRateLimit(await sp.rateLimit(job.requestId, job), { cost: 0 });
+        await sp.rateLimit(job.requestId, job);
+        assert.equal((await sp.rateLimit(job.requestId, { limit: 1, perMs })).allowed, false, "the retry has counted");
         console.log(single.receipt);
         await sp.close();
     """

@@ -1,6 +1,7 @@
 """`local_cache` with real nodes. The clock of the copies moves only when a test moves it."""
 
 import itertools
+import math
 import os
 import pickle
 import threading
@@ -16,6 +17,7 @@ from simpul.cache import local_cache, reader
 from simpul.common import clock
 from simpul.django.cache import SimpulCache
 from simpul.testing.namespace import redirected
+from simpul.transport import handovers
 from simpul.transport.call import Call, Reply
 
 from tests.harness.support import DEADLINE_S, PATIENT
@@ -40,6 +42,7 @@ class RecordingClient(Simpul):
 
 @pytest.fixture(autouse=True)
 def advance(monkeypatch: pytest.MonkeyPatch) -> Callable[[float], None]:
+    monkeypatch.setattr(handovers, "latest_at", -math.inf)
     ticks = itertools.count()
     for module in (local_cache, reader):
         monkeypatch.setattr(module, "steady_s", lambda: clock.moved_s + next(ticks) / 1e6)

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 
 from tests.client.either_client import done, for_client
-from tests.harness.support import DEADLINE_S, eventually
+from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 
 async def remove_in_group(client, key):
@@ -53,23 +53,38 @@ async def test_next_value_is_stored_after_a_removal(client, sp, name, options):
     assert (results, sp.get(key, strong=True)) == ([1, 2], 2)
 
 
-@pytest.mark.parametrize("is_removed", [False, True])
-def test_value_replaces_a_recorded_absence_unless_that_is_removed_meanwhile(sp, nodes, name, is_removed):
+def test_value_of_a_caller_without_a_lease_is_returned_but_not_stored(sp, nodes, name):
     key = name()
-    nodes[0].ok("/cache/put", key=key, negative_ttl_ms=600_000, if_version=0)
-    assert sp.get_or_put(key, lambda: sp.invalidate(key if is_removed else name()), compute=60, strong=True) == 0
-    assert sp.get(key, strong=True) == (None if is_removed else 0)
+    nodes[0].ok("/cache/put", key=key, negative_ttl_ms=600_000)
+
+    def make():
+        sp.invalidate(key)
+        nodes[0].ok("/cache/put", key=key, negative_ttl_ms=600_000)
+        return 1
+
+    assert (sp.get_or_put(key, make, compute=60, strong=True), sp.entry(key)) == (1, None)
 
 
-def test_value_that_takes_longer_than_compute_is_stored(sp, name, client_clock):
+FILLS = {
+    "get_or_put": lambda sp, key, make: sp.get_or_put(key, make, compute=0.05),
+    "refresh": lambda sp, key, make: sp.get_or_put(key, make, compute=0.05, refresh=True),
+    "cached": lambda sp, key, make: sp.cached(key, ttl=600, compute=0.05)(make)(),
+}
+
+
+@pytest.mark.parametrize("is_removed", [False, True])
+@pytest.mark.parametrize("fill", FILLS.values(), ids=FILLS)
+def test_value_that_takes_longer_than_compute_is_stored_unless_its_key_was_removed(
+    sp, nodes, name, caplog, *, fill, is_removed
+):
     key = name()
 
     def make():
-        sp.invalidate(key)  # the same to a node as the expiry of the lease
-        client_clock.advance(61)
+        wait_until(lambda: "filling_ms" not in nodes[0].ok("/cache/get", key=key, stale_ms=1), "the lease to expire")
+        sp.invalidate(key if is_removed else name())
         return 1
 
-    assert (sp.get_or_put(key, make, compute=60), sp.get(key, strong=True)) == (1, 1)
+    assert (fill(sp, key, make), sp.get(key, strong=True), caplog.text) == (1, None if is_removed else 1, "")
 
 
 @pytest.mark.parametrize("refresh", [False, True])

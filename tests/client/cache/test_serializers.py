@@ -1,22 +1,17 @@
-"""A result that its Pydantic serializer changes is cached only if it merely loses precision."""
+"""A result that its Pydantic serializer changes is not cached."""
 
 from collections import deque
 from collections.abc import Callable, Sequence
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from functools import partial
 from pathlib import Path
 from typing import Annotated, Any, Literal
-from unittest.mock import Mock
 from zoneinfo import ZoneInfo
 
 import pydantic
 import pytest
-from simpul import Simpul
-from simpul.common.payload import declarations
-from simpul.tasks.functions import TaskFunction
 
-Name = Callable[[], str]
 MOMENT = datetime(2031, 5, 1, 12, 30, 15, 1999, tzinfo=ZoneInfo("Europe/Berlin"))
 
 
@@ -63,32 +58,28 @@ CHANGED = {
     "time zone dropped": (datetime, MOMENT, lambda at: at.replace(tzinfo=None)),
     "time zone added": (datetime, MOMENT.replace(tzinfo=None), lambda at: at.replace(tzinfo=UTC)),
     "time zone replaced": (datetime, MOMENT, lambda at: at.replace(tzinfo=UTC)),
-}
-ROUNDED = {
-    "float": (float, 19.991, partial(round, ndigits=2)),
-    "float to int": (int | float, 19.99, round),
-    "decimal": (Decimal, Decimal("19.991"), "{:.2f}".format),
-    "set": (set[float], {19.99, 19.98}, lambda prices: set(map(round, prices))),
-    "tuple": (Sequence[float], (19.99,), lambda prices: list(map(round, prices))),
-    "deque": (deque[float], deque([19.99]), lambda prices: list(map(round, prices))),
-    "set of pairs": (set[tuple[str, float]], {("pen", 19.99)}, lambda pairs: {(n, round(p)) for n, p in pairs}),
-    "keys": (dict[float, int], {19.99: 1}, lambda counts: {round(key): 1 for key in counts}),
-    "datetime": (datetime, MOMENT, lambda at: at.isoformat(timespec="seconds")),
-    "timedelta": (timedelta, timedelta(seconds=19.99), lambda time: time.seconds),
+    "rounded float": (float, 19.991, partial(round, ndigits=2)),
+    "rounded float to int": (int | float, 19.99, round),
+    "rounded decimal": (Decimal, Decimal("19.991"), "{:.2f}".format),
+    "rounded set": (set[float], {19.99, 19.98}, lambda prices: set(map(round, prices))),
+    "rounded tuple": (Sequence[float], (19.99,), lambda prices: list(map(round, prices))),
+    "rounded deque": (deque[float], deque([19.99]), lambda prices: list(map(round, prices))),
+    "rounded set of pairs": (set[tuple[str, float]], {("pen", 19.99)}, lambda pairs: {(n, round(p)) for n, p in pairs}),
+    "rounded keys": (dict[float, int], {19.99: 1}, lambda counts: {round(key): 1 for key in counts}),
+    "rounded datetime": (datetime, MOMENT, lambda at: at.isoformat(timespec="seconds")),
+    "rounded timedelta": (timedelta, timedelta(seconds=19.99), lambda time: time.seconds),
 }
 
 
-@pytest.mark.parametrize("case", CHANGED | ROUNDED)
-def test_changed_field_is_cached_only_if_rounded_and_the_warning_names_the_serializer(sp, name, caplog, case) -> None:
-    key, model = name(), model_with(*(CHANGED | ROUNDED)[case])
+@pytest.mark.parametrize("case", CHANGED)
+def test_result_with_a_changed_field_is_not_cached_and_the_log_omits_its_value(sp, name, caplog, case) -> None:
+    key, model = name(), model_with(*CHANGED[case])
     compute = sp.cached(key, ttl=600)(returning(type(model), model))
-    assert compute() is model
-    assert (compute() is model) == (case in CHANGED)
-    (warning,) = caplog.messages
-    assert "Model.write_field" in warning
-    assert ("is not cached" in warning) == (case in CHANGED)
-    assert "annotate" not in warning
-    assert "99" not in warning
+    assert compute() is compute() is model
+    (line,) = caplog.messages
+    assert "is not cached" in line
+    assert "the result.field" in line
+    assert "99" not in line
 
 
 class Product(pydantic.BaseModel):
@@ -122,21 +113,7 @@ class Page(pydantic.BaseModel):
 def test_changed_field_is_found_in_a_subclass_or_collection(sp, name, caplog, kind, value) -> None:
     compute = sp.cached(name(), ttl=600)(returning(kind, value))
     assert compute() is compute()
-    assert "serializer cents" in caplog.text
-
-
-def test_dict_in_place_of_a_model_is_cached_because_no_serializer_runs(sp, name) -> None:
-    compute = sp.cached(name(), ttl=600)(returning(Page, {"products": [{"price": "19.99"}]}))
-    compute()
-    assert compute() == Page(products=[Product()])
-
-
-@pytest.mark.parametrize("value", [{"day": date(2031, 5, 1)}, {1: (2, Decimal(3))}])
-def test_conversion_that_the_serializer_does_not_cause_is_cached(sp, name, caplog, value) -> None:
-    model = model_with(dict, value, dict)
-    compute = sp.cached(name(), ttl=600)(returning(type(model), model))
-    assert compute() is not compute()
-    assert "serializer " not in caplog.text
+    assert "is not cached" in caplog.text
 
 
 def test_serializer_that_a_validator_reverses_is_cached_without_a_warning(sp, name, caplog) -> None:
@@ -145,27 +122,3 @@ def test_serializer_that_a_validator_reverses_is_cached_without_a_warning(sp, na
     compute = sp.cached(name(), ttl=600)(returning(type(model), model))
     assert compute() is not compute()
     assert (compute().field, caplog.messages) == (model.field, [])
-
-
-def test_warnings_of_tasks_and_get_or_put_name_the_serializer(sp, name, caplog) -> None:
-    def echo(product: Product) -> Product:
-        return product
-
-    task = TaskFunction(echo, "echo", None)
-    task.call([Product()], {})
-    task.encode_result(Product())
-    sp.get_or_put(name(), returning(Product, Product()), type=Product)
-    assert ["serializer cents" in text and "the type" not in text for text in caplog.messages] == [True] * 3
-
-
-@pytest.mark.parametrize("kind", [list[dict[str, Any]], dict[int, dict[str, Any]]], ids=str)
-def test_annotations_are_not_inspected_for_each_row(sp: Simpul, name: Name, monkeypatch, kind: Any) -> None:
-    def inspections(count: int) -> int:
-        rows = [{"day": date(2031, 5, 1), "price": Decimal(1)}] * count
-        spy.reset_mock()
-        sp.cached(name(), ttl=600)(returning(kind, rows if kind.__origin__ is list else dict(enumerate(rows))))()
-        return spy.call_count
-
-    spy = Mock(wraps=declarations._hints_of_part)
-    monkeypatch.setattr(declarations, "_hints_of_part", spy)
-    assert inspections(1) == inspections(50) > 0

@@ -42,7 +42,8 @@ def rows():
 
 
 def key(value, template: str = "b:{value}") -> str | None:
-    return NameTemplate(template, lambda value: None).fill_unambiguously((value,), {})
+    filled = NameTemplate(template, lambda value: None).fill_unambiguously((value,), {})
+    return None if filled is None else filled[0]
 
 
 @dataclass
@@ -98,9 +99,11 @@ async def test_rows_with_one_text_have_results_of_their_own(sp: Simpul, asp: Asy
         asked.append(customer)
         return f"{customer._meta.label} {customer.pk}"
 
-    @asp.cached(prefix + ":{customer}", ttl=60)
-    async def cached_balance(customer) -> str:
+    async def same_function(customer) -> str:
         return "computed again"
+
+    same_function.__qualname__ = balance.__qualname__
+    cached_balance = asp.cached(prefix + ":{customer}", ttl=60)(same_function)
 
     expected = ["shop.Customer 1", "shop.Customer 2", "shop.Supplier 1"]
     assert [balance(row) for row in rows] == [await cached_balance(row) for row in rows] == expected
