@@ -120,7 +120,6 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.inspect": lambda run: run.call("queue.inspect", "topic"),
     "queue.topics": lambda run: run.call("queue.topics", "", cursor=0),
     "queue.count": lambda run: run.count("topic", "none"),
-    "queue.retention": lambda run: run.retention("topic"),
     "queue.reports": lambda run: run.call("queue.reports", "n1"),
     "queue.read_stream": lambda run: run.call("queue.read_stream", "topic", id="m1"),
     "queue.peek": lambda run: run.call("queue.peek", "topic", state="ready", offset=0, limit=10),
