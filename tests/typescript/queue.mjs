@@ -323,8 +323,8 @@ test("aroundJob hooks nest, cannot hide an outcome, and no job sees the context 
   assert.deepEqual(
     [await jobs[0].result(), await jobs[1].result()],
     [
-      ["A", "worker"],
-      ["B", "worker"],
+      ["A", null],
+      ["B", null],
     ],
   );
   await assert.rejects(jobs[2].result(), /TypeError/);

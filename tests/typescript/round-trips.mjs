@@ -5,7 +5,7 @@ import { setImmediate as nextIteration } from "node:timers/promises";
 
 import { SimpulError } from "simpul";
 
-import { advanceLeases, client, gate, internals, mockNode, range, until } from "./helpers.mjs";
+import { advanceLeases, client, gate, internals, mockNode, range, shorten, until } from "./helpers.mjs";
 
 const KEYS = range(1000).map((number) => `key ${number}`);
 
@@ -86,7 +86,8 @@ for (const [maxConnections, expected] of [
 const LEASE_MS = 1e9;
 
 /** The timeouts of the first two renewals, each after a third of the lease. All times are percentages of the lease. */
-async function renewalTimeouts({ waited = 0, acquire, renewal }) {
+async function renewalTimeouts(t, { waited = 0, acquire, renewal }) {
+  shorten(t, "transport/pool", "RENEWAL_INTERVAL_MS_MAX", LEASE_MS);
   const { leaseNow } = internals("common/clock");
   const { Hold } = internals("lock/hold");
   const toMs = (percent) => (percent * LEASE_MS) / 100;
@@ -109,12 +110,12 @@ async function renewalTimeouts({ waited = 0, acquire, renewal }) {
   return timeouts;
 }
 
-test("a renewal may take twice the last latency, up to half of the time that is left", async () => {
-  assert.deepEqual(await renewalTimeouts({ acquire: 20, renewal: 10 }), [23, 20]);
+test("a renewal may take twice the last latency, up to half of the time that is left", async (t) => {
+  assert.deepEqual(await renewalTimeouts(t, { acquire: 20, renewal: 10 }), [23, 20]);
 });
 
-test("the wait for a lock does not count as latency", async () => {
-  assert.deepEqual(await renewalTimeouts({ waited: 300, acquire: 1, renewal: 1 }), [16, 16]);
+test("the wait for a lock does not count as latency", async (t) => {
+  assert.deepEqual(await renewalTimeouts(t, { waited: 300, acquire: 1, renewal: 1 }), [16, 16]);
 });
 
 for (const [path, expected] of [
