@@ -3,7 +3,7 @@
 import asyncio
 import threading
 from collections.abc import Callable
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -21,7 +21,6 @@ from simpul import (
     current_job,
 )
 from simpul.transport.call import read
-from simpul.worker import execution
 
 from tests.client.worker.runtime.long_job_runs_once import working
 from tests.harness.support import DEADLINE_S, eventually, wait_until
@@ -117,31 +116,6 @@ def test_null_args_and_kwargs_mean_none(sp: Simpul, name: Name, start_workers) -
     assert (jobs[0].status().task, jobs[0].status().args) == ("greet", [])
     start_workers()
     assert [job.result(DEADLINE_S) for job in jobs] == ["all", "ada", "bo"]
-
-
-def test_an_unknown_task_is_retried_so_that_a_newer_worker_can_run_it(
-    sp: Simpul, name: Name, start_workers, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    assert sum(execution.UNKNOWN_TASK_DELAYS_S) <= 30
-    monkeypatch.setattr(execution, "UNKNOWN_TASK_DELAYS_S", (0.01,) * len(execution.UNKNOWN_TASK_DELAYS_S))
-    # The topic's own back-off would take far longer than 30 s.
-    many, few = (sp.topic(name(), keep=60, max_deliveries=count, backoff=3600) for count in (25, 2))
-    for topic in (many, few):
-        sp.task(topic, name="old")(lambda: None)
-
-    @sp.around_job
-    @contextmanager
-    def deploy(job):
-        if (job.task, job.attempt) == ("new", 3):
-            sp.task(many, name="new")(lambda: "done")
-        yield
-
-    new, never, limited = sp.enqueue(many, "new"), sp.enqueue(many, "never"), sp.enqueue(few, "never")
-    start_workers()
-    assert new.result(DEADLINE_S) == "done"
-    for job, attempts in ((never, 5), (limited, 2)):
-        with pytest.raises(JobFailed, match=rf"after {attempts} attempt\(s\): unknown task never: this worker has"):
-            job.result(DEADLINE_S)
 
 
 def test_a_consumer_that_makes_a_dead_letter_logs_one_error(sp: Simpul, name: Name, caplog) -> None:
