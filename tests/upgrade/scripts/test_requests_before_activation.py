@@ -16,9 +16,16 @@ from tests.harness.support import PATIENT, ROOT, NodeProcess, RedisServer, runni
 
 pytestmark = pytest.mark.slow
 
-NEW_SCRIPTS: set[str] = set()
+NEW_SCRIPTS: set[str] = {"cache.refund_rate_limit"}
 """Scripts that the last release lacks. List one only if no request of that release needs it."""
-NEW_ARGUMENTS: set[tuple[str, str]] = {("queue.subscribe", "is_forced"), ("queue.undo_children", "supersedes")}
+NEW_ARGUMENTS: set[tuple[str, str]] = {
+    ("cache.expire", "keeps_tags"),
+    ("cache.put_with_options", "maker"),
+    ("cache.put_with_options", "notes"),
+    ("cache.touch", "keeps_tags"),
+    ("queue.subscribe", "is_forced"),
+    ("queue.undo_children", "supersedes"),
+}
 """Arguments that the last release lacks, with their scripts. List one only if it is empty in all its requests."""
 
 _PRINT_SCRIPTS = """
