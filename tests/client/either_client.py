@@ -34,4 +34,4 @@ async def run_next_job(client: Any) -> None:
         result = execution.result_or_raise(await execution.start_async(worker, attempt))
     else:
         result = execution.run(worker, attempt)
-    await done(message.ack(result and msgspec.Raw(result)))
+    await done(message.ack(result and msgspec.Raw(result.json)))

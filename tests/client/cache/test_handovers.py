@@ -72,3 +72,16 @@ def test_consume_without_a_message_keeps_local_copies(sp, urls, name):
         client.get(key)
         assert not client.topic(name()).consume()
         assert client._local_cache.get(key) is not None
+
+
+def test_start_of_a_celery_task_ends_local_copies(sp, urls, name):
+    """In a pool's child, no response shows the delivery."""
+    celery = pytest.importorskip("celery")
+    import simpul.celery  # noqa: F401 - it needs Celery
+
+    key = name()
+    sp.put(key, 1)
+    with Simpul(urls, local_cache=100) as client:
+        client.get(key)
+        task = celery.Celery(set_as_current=False).task(lambda: client._local_cache.get(key), name="read")
+        assert task.apply().get() is None

@@ -315,31 +315,21 @@ def kept(request, monkeypatch):
     payload._decoder.cache_clear()
 
 
-CHANGED_IN = {
-    cached: [*CHANGED_KEYS, *CHANGED, ("OnlyForTypeCheckers", Card(5))],
-    get_or_put: CHANGED_KEYS + CHANGED[:3],
-    **dict.fromkeys((argument, result, step), CHANGED_KEYS),
-    **dict.fromkeys((cache_reads, messages), ()),
-}
-"""The values that must cause a warning. In the last two places, the writer does not know the reader's type."""
-
-
-@pytest.mark.parametrize("place", CHANGED_IN)
-async def test_value_arrives_equal_or_with_one_warning(client, name, kept, place, caplog):
-    faults = []
-    for is_kept, cases in ((True, kept), (False, CHANGED_IN[place])):
-        for kind, value in cases:
+@pytest.mark.parametrize("place", [cached, get_or_put, argument, result, step, cache_reads, messages])
+async def test_value_arrives_equal_without_a_warning(client, name, kept, place, caplog, subtests):
+    for kind, value in kept:
+        with subtests.test(str(kind)):
             caplog.clear()
-            try:
-                arrived = await place(client, name, kind, value)
-            except Exception as error:
-                faults.append(f"{kind}: {error!r:.100}")
-                continue
-            is_equal = {repr(copy) for copy in arrived} == {repr(value)}
-            is_right = is_equal and not caplog.messages
-            if not is_right and (is_kept or len(caplog.messages) != 1):
-                faults.append(f"{kind}: {arrived}, {len(caplog.messages)} warnings")
-    assert not faults, "\n".join(faults)
+            arrived = await place(client, name, kind, value)
+            assert ({repr(copy) for copy in arrived}, caplog.messages) == ({repr(value)}, [])
+
+
+@pytest.mark.usefixtures("kept")
+@pytest.mark.parametrize("place", [get_or_put, argument])
+async def test_value_that_would_arrive_changed_is_refused(client, name, place, subtests):
+    for kind, value in [*CHANGED_KEYS, (None, DAY), (Card, TRANSFER)]:
+        with subtests.test(str(kind)), pytest.raises(TypeError, match=r"would arrive|does not fit"):
+            await place(client, name, kind, value)
 
 
 MISREAD = [
@@ -374,7 +364,7 @@ MISREAD = [
     (Account, Account(name="ADA", password="secret")),
     (Account, Account(name="ADA", avatar="abcd")),
 ]
-CHANGED_AS_DECLARED = [
+CHANGED_BY_SERIALIZERS = [
     (Price, Price(amount=1.234, discounts=[0.125])),
     (dict[str, list[Price]] | None, {"a": [Price(amount=1.234)]}),
     (Page[Price], Page([Price(amount=1.234)])),
@@ -391,6 +381,9 @@ CONVERTED = [
     (list[dict] | None, [{"day": DAY}]),
     (Sequence[int], (1, 2)),
     (Card, {"amount": 5}),
+    ("OnlyForTypeCheckers", Card(5)),
+]
+UNEQUAL_TO_ANY_COPY = [
     (Embedding, Embedding(vector=[1, 2])),
     (Decimal, Decimal("NaN")),
     (datetime, datetime(2031, 10, 26, 2, 30, tzinfo=ZoneInfo("Europe/Berlin"))),  # unequal to any time of another zone
@@ -400,26 +393,18 @@ CONVERTED = [
 
 @pytest.mark.usefixtures("kept")
 async def test_cached_function_never_returns_a_misread_result(client, name, caplog, subtests):
-    for kind, value in MISREAD:
+    for kind, value in MISREAD + CHANGED + CHANGED_BY_SERIALIZERS + CONVERTED:
         with subtests.test(str(kind)):
             caplog.clear()
-            assert await cached(client, name, kind, value) == [value] * 3
+            assert [repr(copy) for copy in await cached(client, name, kind, value)] == [repr(value)] * 3
             assert len(caplog.messages) <= 1
 
 
-@pytest.mark.parametrize(("kind", "value"), CONVERTED)
+@pytest.mark.parametrize(("kind", "value"), UNEQUAL_TO_ANY_COPY)
 def test_result_whose_copy_is_unequal_but_not_misread_is_still_cached(sp, name, kind, value):
     key = name()
     sp.cached(key, ttl=600)(returning(sp, name, kind, value))()
     assert sp.entry(key)
-
-
-@pytest.mark.parametrize(("kind", "value"), CHANGED_AS_DECLARED)
-def test_result_rounded_by_its_serializer_or_outside_a_union_is_cached_with_a_warning(sp, name, kind, value, caplog):
-    key = name()
-    sp.cached(key, ttl=600)(returning(sp, name, kind, value))()
-    assert sp.entry(key)
-    assert ["stored as JSON" in text for text in caplog.messages] == [True]
 
 
 def test_misread_result_does_not_keep_other_results_from_being_cached(sp, name, caplog):
