@@ -103,6 +103,10 @@ class FanMachine(TopicMachine):
             for name, delay, priority, life, key in batch
         ]
         reply = fan(self.run, *messages, to=tuple(self.subscriptions), topic=SOURCE)
+        for topic in self.subscriptions.values():
+            if any(topic.expires_before_due(delay, life) for _, delay, _, life, _ in batch):
+                assert reply.code == "expires_before_due"
+                return
         new = [name for name, *_ in batch if name not in held]
         for topic in self.subscriptions.values():
             if refusal := topic.refusal(new):

@@ -151,6 +151,9 @@ class TopicMachine(World):
                 for name, delay, priority, life, key in batch
             )
         )
+        if any(topic.expires_before_due(delay, life) for _, delay, _, life, _ in batch):
+            assert reply.code == "expires_before_due"
+            return
         ids = [name for name, *_ in batch]
         if refusal := topic.refusal(ids):
             assert [reply.code, *reply.fields] == refusal

@@ -161,6 +161,11 @@ class Topic:
         most, new = self.settings.max_length, self.new(ids)
         return max(self.length() + len(new) - most, 0) if most is not None and new else 0
 
+    def expires_before_due(self, delay: int, life: int) -> bool:
+        """Whether the retention refuses a message. One whose own lifetime ends before its delay is accepted."""
+        retention = self.settings.retention
+        return retention is not None and retention <= delay and not 0 < life <= delay
+
     def was_seen(self, name: str) -> bool:
         return bool(self.settings.dedup) and self.seen.get(name, -1) > self.now
 

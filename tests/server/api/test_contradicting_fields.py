@@ -44,7 +44,7 @@ BATCH = [{"data": 1, "id": "a"}, {"data": 2}]
         ("/queue/settings", {"topic": "t", "subscription": "s", "dead_letter_topic": "t"}, "dead_letter_topic"),
         ("/queue/pause", {"topic": "t"}, "publish"),
         ("/queue/purge", {"topic": "t"}, "state"),
-        ("/queue/purge", {"topic": "t", "state": "ready", "ids": ["a"]}, "ids"),
+        ("/queue/purge", {"topic": "t", "state": "ready", "group": "3f1c0a9be274"}, "group"),
         ("/queue/search", {"topic": "t"}, "text"),
         ("/queue/search", {"key": LONG}, "key"),
         ("/queue/redrive", {"topic": "t", "to": LONG}, "to"),

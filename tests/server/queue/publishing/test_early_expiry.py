@@ -22,19 +22,17 @@ async def stored_count(node: DirectNode, **queue: str) -> int:
     return int(state["ready"] + state["delayed"])
 
 
-@pytest.mark.parametrize(
-    ("retention_ms", "ttl_ms", "limit"),
-    [
-        (None, HOUR, "its TTL"),
-        (None, 2 * HOUR, "its TTL"),
-        (HOUR, None, "the topic's retention"),
-        (2 * HOUR, 3 * HOUR, "the topic's retention"),
-        (3 * HOUR, HOUR, "its TTL"),
-    ],
-)
-async def test_delay_beyond_the_ttl_or_retention_is_refused(direct_node, retention_ms, ttl_ms, limit):
+@pytest.mark.parametrize("retention_ms", [None, HOUR])
+async def test_message_with_a_ttl_below_its_delay_is_parked_for_a_kick(direct_node, retention_ms):
     await direct_node.ask("/queue/settings", topic="t", retention_ms=retention_ms)
-    with pytest.raises(ExpiresBeforeDue, match=f"delay is 7200000 ms, but {limit}"):
+    await publish(direct_node, delay_ms=2 * HOUR, ttl_ms=HOUR)
+    assert (await direct_node.ask("/queue/kick", topic="t"))["kicked"] == 1
+
+
+@pytest.mark.parametrize(("retention_ms", "ttl_ms"), [(HOUR, None), (2 * HOUR, 3 * HOUR)])
+async def test_delay_beyond_the_retention_is_refused(direct_node, retention_ms, ttl_ms):
+    await direct_node.ask("/queue/settings", topic="t", retention_ms=retention_ms)
+    with pytest.raises(ExpiresBeforeDue, match="delay is 7200000 ms, but the topic's retention"):
         await publish(direct_node, delay_ms=2 * HOUR, ttl_ms=ttl_ms)
     assert await stored_count(direct_node) == 0
 
