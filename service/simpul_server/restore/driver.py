@@ -18,7 +18,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import datetime, timezone
 from pathlib import Path
 from typing import IO, Any
@@ -30,6 +30,8 @@ NODE_WAIT_S = 300.0
 """How long to wait until a node responds. The nodes of a new installation may still be starting."""
 READY_WAIT_S = 1_800.0
 """How long to wait until the servers have loaded and copied the data."""
+RECONNECT_WAIT_S = 30.0
+"""How long a node may go on reporting its refusal of the previous data."""
 
 _VOLUME_PROGRAM = Path(__file__).with_name("volume.py")
 _LOAD_EMPTY_SNAPSHOT = r"""
@@ -108,6 +110,7 @@ class Restore:
 
     def _replace_data(self, keeper: str) -> None:
         platform = self._platform
+        earlier_adoption = self._advised_adoption()
         with _advising(_MARKED):
             primary = self._find_primary()
             # The primary stops last, so that no other server takes over. Its data moves first, so that an undo finds
@@ -123,6 +126,8 @@ class Restore:
             for server in servers:
                 self._call(server, "finish")
             platform.start()
+        if earlier_adoption:
+            self._wait_until_withdrawn(earlier_adoption)
         self._wait_until_served(keeper)
 
     # The volumes
@@ -190,6 +195,19 @@ class Restore:
             return None
         return next((server for server, state in states.items() if state == "primary"), None)
 
+    def _advised_adoption(self) -> str:
+        """The command that a node advises because Redis has another cluster's data. Empty if no node advises one."""
+        try:
+            return _adoption_in(json.dumps(self._status()["wrong"]))
+        except RestoreError:
+            return ""
+
+    def _wait_until_withdrawn(self, adoption: str) -> None:
+        """A node repeats its last refusal until it has seen the new data. If it stays, that has the same owner."""
+        obstacle = "the nodes still report the owner of the previous data"
+        with suppress(RestoreError):
+            _wait_for(lambda: obstacle if self._advised_adoption() == adoption else "", RECONNECT_WAIT_S)
+
     def _wait_until_served(self, keeper: str) -> None:
         failover = ("redis", "failover", keeper, "--accept-loss")
         advice = "The data is replaced, but not in use yet. See the logs of Redis, and `simpul status`."
@@ -235,9 +253,14 @@ class Restore:
         return ""
 
 
+def _adoption_in(text: str) -> str:
+    found = re.search(r"simpul adopt \w+", text)
+    return found[0] if found else ""
+
+
 def _raise_if_foreign(text: str) -> None:
-    if adoption := re.search(r"simpul adopt \w+", text):
-        raise ForeignData(adoption[0])
+    if adoption := _adoption_in(text):
+        raise ForeignData(adoption)
 
 
 def _wait_for(obstacle: Callable[[], str], timeout_s: float) -> None:

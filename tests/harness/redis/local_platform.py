@@ -25,6 +25,7 @@ class LocalPlatform:
         self.is_group = len(servers) > 1
         self.settings = settings
         self._node_url = node_url
+        self._has_started = False
         self.steps_left = -1
         """The step that takes this to 0 has its effect, but then reports a broken connection."""
 
@@ -37,6 +38,7 @@ class LocalPlatform:
                     self.processes[name].kill()
 
     def start(self) -> None:
+        self._has_started = True
         for server in self.processes.values():
             with self._step():
                 if server.process is None and not self.is_marked(server):
@@ -55,7 +57,9 @@ class LocalPlatform:
         return self.run_on_volume(server, command, None)
 
     def run_simpul(self, *arguments: str) -> str:
-        assert self._node_url, "the restore has got as far as the nodes, and this test has none"
+        if not self._node_url:
+            assert not self._has_started, "the restore has got as far as the nodes, and this test has none"
+            raise RestoreError("no node responds")
         result = CliRunner().invoke(cli, [*arguments, "--url", self._node_url], catch_exceptions=False)
         if result.exit_code:
             raise RestoreError(result.stderr)
