@@ -18,7 +18,7 @@ _REASONS = {
     "cache/get.py:get:never:5": "the same answer is made by a longer way",
     "cache/get_many.py:_read_by_partition:never:3": "a single call does not need its task",
     "cache/touch.py:touch:boundary:1": "a life that was just extended is not over",
-    "decisions/status/inspection.py:_view:never:1": "a link that knows no incarnation refuses the next call",
+    "decisions/status/inspection.py:_inspect:never:1": "a link that knows no incarnation refuses the next call",
     "decisions/generations/core/verdict.py:_is_expected:boundary:1": "equal is no loss",
     "decisions/generations/core/finding.py:of_other_fence:boundary:1": "an equal one was answered",
     "decisions/leader/leader_requests.py:LeaderClient._change:boundary:1": "two readings are never equal",

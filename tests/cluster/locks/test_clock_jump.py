@@ -378,10 +378,12 @@ def test_nodes_serve_and_warn_if_redis_refuses_to_show_its_clock(cluster: TimedC
 @pytest.mark.slow
 @on_virtual_time
 def test_jump_ends_leases_with_movable_time(cluster: TimedCluster) -> None:
-    _, one, two = cluster.leader_and_followers()
-    before = generation(one)
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(movable_time, "IS_ON", True)
+        cluster.stop_nodes()
+        cluster.start_nodes()
+        _, one, two = cluster.leader_and_followers()
+        before = generation(one)
         cluster.pass_time(3)
         acquire(one, "r", "alice", **LEASE)
         jump(cluster)

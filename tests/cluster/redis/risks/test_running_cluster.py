@@ -124,5 +124,5 @@ def test_leader_that_refuses_a_group_hands_over_while_a_primary_is_promoted(tmp_
             node.spawn()
             stack.callback(node.stop)
         wait_until_serving(*accepting)
-        assert "becomes the primary" in refusing.log.read_text(), "it has led"
+        assert "should lead, because" in refusing.log.read_text(), "it has led, before or after it chose the primary"
         assert leader_of(nodes) is not refusing
