@@ -75,6 +75,7 @@ def _continue_job(node: HttpNode, answers: dict[str, Any], delivery: dict[str, s
     journal = node.ok("/queue/steps", **delivery)
     assert [step["name"] for step in journal["steps"][-2:]] == ["new", "early"]
     assert not journal.pop("concurrent_waits", False)
+    journal.pop("now_ms", None)  # the time of the response, which earlier releases leave out
     assert journal | {"steps": journal["steps"][:-2]} == {
         field: value for field, value in stored.items() if field != "concurrent_waits"
     }
