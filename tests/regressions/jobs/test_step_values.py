@@ -35,7 +35,7 @@ def edited() -> ChatCompletionMessage:
 def order():
     job = current_job()
     stored = job.step("invoice", invoice)
-    note(f"defaults {stored.model_dump(exclude_unset=True)}")
+    note(f"defaults {stored.model_dump()}")
     note(f"edit {job.step('edit', edited).content}")
     note(f"tuple {job.step('tuple', lambda: Receipt('r'))}")
     note(f"untyped {job.step('untyped', lambda: edited().model_dump())['refusal']}")

@@ -1,6 +1,8 @@
 """A blocking job that has reacted to the failure of a plain step takes the same branch in every run."""
 
+import gc
 import threading
+import weakref
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -324,6 +326,23 @@ def test_handler_that_reads_a_field_which_is_not_stored_takes_no_other_branch(sp
     status = job.status()
     assert (ledger, status.state, status.attempts) == (["refund"], "delayed", 0)
     assert "the error of step ship is replayed without error.lock" in str(status.error)
+
+
+def test_stored_and_replayed_errors_are_freed_without_the_garbage_collector(sp: SimpulFixture) -> None:
+    runs = []
+
+    def body(job: RunningJob) -> None:
+        runs.append(weakref.ref(job._run))
+        in_handler(job, Ledger())
+        job.sleep("rest", HOUR_S)
+
+    start(sp, body)
+    gc.disable()
+    try:
+        pass_hours(sp)
+        assert [run() for run in runs] == [None, None]
+    finally:
+        gc.enable()
 
 
 def test_threads_that_react_to_one_failure_store_it_once(sp: SimpulFixture) -> None:

@@ -16,7 +16,7 @@ from simpul.errors import MessageUnknown
 from simpul.steps.failures.error_copies import ErrorCopy, copy_of
 from simpul.steps.failures.replayed_errors import rebuilt
 
-SECRET = "sk-live-4242"
+SECRET = "hunter-4242"
 
 
 class LostField(BaseException):
@@ -86,6 +86,8 @@ def test_replayed_error_has_its_class_text_and_fields(error: Exception, fields: 
     [
         ({"api_key": SECRET}, lambda error: f"{error.api_key}"),
         ({"url": f"https://ada:{SECRET}@db"}, lambda error: error.url.startswith("https")),
+        ({"filename": f"https://a.test/?key={SECRET}"}, lambda error: error.filename == ""),
+        ({"sent": f"Bearer {SECRET}"}, lambda error: len(error.sent)),
         ({"headers": {"Authorization": SECRET}}, lambda error: error.headers["Authorization"] == ""),
         ({"settings": {"stripe": SECRET}}, lambda error: bool(error.settings["stripe"])),
         ({"tokens": [SECRET]}, lambda error: list(error.tokens)),

@@ -104,6 +104,11 @@ def consume(_: RunningJob, shop: Shop) -> None:
     shop.client.topic("events").consume()
 
 
+def expire_early(_: RunningJob, shop: Shop) -> None:
+    shop.client.topic("reminders").configure(retention=60)
+    shop.client.topic("reminders").publish("pay", delay=3600)
+
+
 def flag_as_text(job: RunningJob, _: Shop) -> None:
     job.children("mails", [], return_failures="false")  # type: ignore[call-overload]
 
@@ -120,8 +125,10 @@ def refund_in_handler(job: RunningJob, shop: Shop) -> None:
     [
         (subscribe, "TopicHasConsumers"),
         (consume, "SubscriptionRequired"),
+        (expire_early, "ExpiresBeforeDue"),
         (flag_as_text, "return_failures"),
         (refund_in_handler, "TopicHasConsumers"),
+        (lambda _, shop: shop.client.get_or_put("tea", lambda: {7: 12}, ttl=60), "TypeError"),
     ],
 )
 def test_other_refusal_makes_a_job_with_a_cleanup_wait(shop: Shop, call: Any, reason: str) -> None:
