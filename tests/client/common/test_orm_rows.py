@@ -165,13 +165,13 @@ async def test_deferred_column_prevents_caching_unless_excluded(
     assert (second is not miss, second.price) == (is_cached, PRICE)
 
 
-@pytest.mark.parametrize("is_attached", [True, False])
-def test_mapped_dataclass_is_cached_if_its_columns_can_be_loaded(sp, name, session, is_attached) -> None:
+@pytest.mark.parametrize(("is_attached", "reason"), [(True, "does not fit its type"), (False, "session.refresh")])
+def test_mapped_dataclass_is_returned_uncached(sp, name, session, caplog, *, is_attached, reason) -> None:
     row, key = session.get(Note, 1), name()
     if not is_attached:
         session.close()
     assert cached_as(sp, key, Note, lambda: row)() is row
-    assert sp.get(key, strong=True) == ({"id": 1, "text": "long"} if is_attached else None)
+    assert (sp.get(key, strong=True), reason in caplog.text) == (None, True)
 
 
 def test_row_keeps_its_types_as_argument_step_and_result(sp, name, session, caplog) -> None:
@@ -291,9 +291,3 @@ def test_expired_column_of_a_copy_raises_in_place_of_showing_its_default(session
     session.commit()
     with pytest.raises(ValueChanged, match=r"row\.active was not stored"):
         _ = unpacked(row).active
-
-
-def test_detached_mapped_dataclass_with_a_deferred_column_is_a_change(session) -> None:
-    row = session.get(Note, 1)
-    session.close()
-    assert "session.refresh" in str(pack(row, Note, "row").change)
