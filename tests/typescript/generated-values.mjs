@@ -86,7 +86,7 @@ function testWay(title, prepare, { refusesChanges = false, options } = {}) {
   });
 }
 
-/** Returns a function that runs a job of `run`, and the tasks. */
+/** Returns the tasks, and a function that runs a job of `run`. */
 function serve(sp, functions) {
   const tasks = sp.tasks(randomUUID(), KEEP);
   tasks.worker(functions, { concurrency: 20 });

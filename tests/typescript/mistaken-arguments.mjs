@@ -87,7 +87,7 @@ for (const [title, call] of [
   ["a Date in place of the options of publish", ({ topic }) => topic.publish(1, new Date())],
   ["a signal in place of the options of publish", ({ topic }) => topic.publish(1, AbortSignal.abort())],
 ]) {
-  test(`${title} is refused, and nothing is stored`, async (t) => {
+  test(`a call with ${title} is refused, and stores nothing`, async (t) => {
     const tasks = client(t).sp.tasks(randomUUID());
     await assert.rejects(call(tasks), TypeError);
     assert.equal((await tasks.topic.counts()).ready, 0);

@@ -41,7 +41,7 @@ for (const [state, sameCall, otherArguments] of [
   ["expired", "repeat", "expired"],
   ["cancelled", "cancelled", "cancelled"],
 ]) {
-  test(`the id of a ${state} job: the same call is ${sameCall}, and another is ${otherArguments}`, async (t) => {
+  test(`the id of a job that is ${state}: the same call is ${sameCall}, and another is ${otherArguments}`, async (t) => {
     const { tasks } = await topicWithJob(t, state);
     const calls = [
       () => outcomeOf(tasks.enqueue("invoice", [1], { id })),

@@ -121,6 +121,7 @@ test("a worker restores its temporary subscription after it has expired, with it
 for (const isBusy of [false, true]) {
   test(`${isBusy ? "a busy" : "an idle"} worker does not undo an operator's unsubscribe`, async (t) => {
     const { sp, log, source, subscriptions, topic } = await temporarySubscription(t, HOUR_MS);
+    shorten(t, "worker/fetcher", "WAIT_MS", 100);
     const [started, finish] = [gate(), gate()];
     const worker = topic.worker(() => (started.open(), finish.opened), { visibilityMs: 12 * HOUR_MS });
     await until(() => worker.health().ready);
@@ -139,6 +140,19 @@ for (const isBusy of [false, true]) {
     assert.doesNotMatch(log.warnings.join(), /had expired/);
   });
 }
+
+test("a fetch waits for at most half of the idle time, so a healthy worker can recognize an unsubscribe", async (t) => {
+  const { address, requests } = await mockNode(t, ({ body }) =>
+    body.wait_ms > 100 ? NEVER : [200, { created: true }],
+  );
+  shorten(t, "worker/fetcher", "WAIT_MS", HOUR_MS);
+  const { sp } = client(t, { urls: address });
+  await sp.call("/queue/subscribe", { topic: "t", subscription: "screen", idle_ms: HOUR_MS });
+  sp.topic("t", { subscription: "screen" }).worker(assert.fail);
+  const fetches = () => requests.filter(({ path }) => path === "/queue/consume");
+  await until(() => fetches().length === 2);
+  assert.ok(fetches()[1].body.wait_ms <= HOUR_MS / 2);
+});
 
 test("a first subscribe to a topic with a busy worker needs force", async (t) => {
   const { sp } = client(t);

@@ -8,7 +8,7 @@ import type { WorkerRequests } from "../queue/worker-requests";
 import { CLEANUP_TIMEOUT_MS, type SendOptions } from "../transport/transport";
 import type { Health } from "./health";
 
-const WAIT_MS = 20_000;
+export const WAIT_MS = 20_000;
 /** The wait of a worker that is new or has failed, so that it soon knows that it is healthy. */
 const FIRST_WAIT_MS = 100;
 export const BATCH_MAX = 1_000;
