@@ -83,5 +83,9 @@ def test_start_of_a_celery_task_ends_local_copies(sp, urls, name):
     sp.put(key, 1)
     with Simpul(urls, local_cache=100) as client:
         client.get(key)
-        task = celery.Celery(set_as_current=False).task(lambda: client._local_cache.get(key), name="read")
-        assert task.apply().get() is None
+
+        @celery.Celery(set_as_current=False).task(shared=False)
+        def local_copy():
+            return client._local_cache.get(key)
+
+        assert local_copy.apply().get() is None

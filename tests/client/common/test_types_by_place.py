@@ -316,7 +316,7 @@ def kept(request, monkeypatch):
 
 
 @pytest.mark.parametrize("place", [cached, get_or_put, argument, result, step, cache_reads, messages])
-async def test_value_arrives_equal_without_a_warning(client, name, kept, place, caplog, subtests):
+async def test_value_arrives_equal_without_a_warning(client, name, kept, *, place, caplog, subtests):
     for kind, value in kept:
         with subtests.test(str(kind)):
             caplog.clear()

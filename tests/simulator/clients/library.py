@@ -1,6 +1,8 @@
 """Patches the client library to use a simulated machine's clock, random numbers and connections."""
 
 import asyncio
+import math
+import time
 from random import Random
 from types import SimpleNamespace
 from typing import Any, cast
@@ -12,7 +14,7 @@ from simpul.common import clock, owner
 from simpul.lock import hold
 from simpul.lock import owner as lock_owner
 from simpul.queue import message
-from simpul.transport import node_order, request_id, retry_policy
+from simpul.transport import handovers, node_order, request_id, retry_policy
 from simpul.worker import crew
 
 from tests.simulator.patches import replace
@@ -32,6 +34,9 @@ def library(urls: list[str], local_cache: int = 0) -> AsyncSimpul:
     replace(clock, "time", SimpleNamespace(monotonic=steady_s, clock_gettime=steady_s))
     for timed in (connections, wire):
         replace(timed, "monotonic", steady_s)
+    if vars(handovers)["perf_counter"] is time.perf_counter:  # a test before the fork may have recorded a real time
+        handovers.latest_at = -math.inf
+    replace(handovers, "perf_counter", steady_s)
     replace(aiohappyeyeballs, "start_connection", _start_connection)
     for module in (retry_policy, hold, message, node_order):
         replace(module, "random", machine.rng)
