@@ -265,7 +265,7 @@ PriceInCents.__name__ = "Price"
         (None, {Decimal(1)}, "value would arrive as list instead of set", set[Decimal]),
         (Account, FrozenAccount(), "value would arrive as Account instead of FrozenAccount", FrozenAccount),
         (None, Meeting(at=EVE_OF_SUMMER_TIME), "value would arrive as dict instead of Meeting", Meeting),
-        (tuple[datetime], Span(REPEATED_HOUR), "value would arrive as tuple instead of Span", Span),
+        (None, Span(REPEATED_HOUR), "value would arrive as list instead of Span", Span),
         (Patch, Patch.model_validate({"on": date.min}), r"value\.on would arrive as str instead of date", None),
         (Login, Login(password=SecretStr("hunter2")), r"value\.password is a secret", None),
         (Card, Card(number="4242424242424242"), r"value\.number would arrive with another value\. Its serial", None),
@@ -304,6 +304,7 @@ def test_secret_is_refused_also_after_its_missing_annotation_is_added() -> None:
         (date, "2030-01-01", {"plain", "job"}),
         (None, (1, [2, (3,)]), {"job"}),
         (Sequence[Decimal], (Decimal(1),), {"job"}),
+        (tuple[datetime], Span(REPEATED_HOUR), {"job"}),
         (int, "no number", {"job"}),
     ],
 )
