@@ -46,13 +46,15 @@ class Order:
 Body = Callable[[Order], Awaitable[Any]]
 
 
-def run(sp: SimpulFixture, asp: AsyncSimpul, body: Body) -> tuple[Ledger, str]:
+def run(sp: SimpulFixture, asp: AsyncSimpul | None, body: Body) -> tuple[Ledger, str]:
+    """Without `asp`, a blocking job runs an event loop of its own, as an async task of Django does."""
+
     async def function(job: RunningJob) -> None:
         await body(Order(job, ledger))
         await job.asleep("rest", HOUR_S)
 
     ledger = Ledger()
-    job = start(sp, function, asp)
+    job = start(sp, function if asp else lambda job: asyncio.run(function(job)), asp)
     pass_hours(sp)
     return ledger, job.status().state
 
@@ -257,6 +259,14 @@ async def inside_retrying_step(order: Order) -> None:
 )
 def test_step_beside_siblings_keeps_its_retries(sp: SimpulFixture, asp: AsyncSimpul, ship: Body) -> None:
     assert run(sp, asp, ship) == (["ship"], "done")
+
+
+@pytest.mark.parametrize(
+    ("body", "effect"),
+    [(after_gather, "refund"), (after_own_work, "refund"), (in_gather, "ship"), (in_nested_gathers, "ship")],
+)
+def test_event_loop_of_a_blocking_job_tells_reactions_from_siblings(sp: SimpulFixture, body: Body, effect: str) -> None:
+    assert run(sp, None, body) == ([effect], "done")
 
 
 def test_loop_that_repeats_a_task_group_replays_each_round(sp: SimpulFixture, asp: AsyncSimpul) -> None:

@@ -24,10 +24,12 @@ async def run_and_replay(client: Any, topic: str, function: Any) -> list[Any]:
     if isinstance(client, Simpul):
         client.task(topic, name="job")(lambda: asyncio.run(function())).enqueue()
         attempt = Attempt(client.topic(topic).consume()[0], "worker")
-        return [json.loads(await asyncio.to_thread(run, client._workers[-1], attempt) or b"") for _ in range(2)]
-    await client.task(topic, name="job")(function).enqueue()
-    attempt = Attempt((await client.topic(topic).consume())[0], "worker")
-    return [json.loads(result_or_raise(await start_async(client._workers[-1], attempt)) or b"") for _ in range(2)]
+        results = [await asyncio.to_thread(run, client._workers[-1], attempt) for _ in range(2)]
+    else:
+        await client.task(topic, name="job")(function).enqueue()
+        attempt = Attempt((await client.topic(topic).consume())[0], "worker")
+        results = [result_or_raise(await start_async(client._workers[-1], attempt)) for _ in range(2)]
+    return [json.loads(result.json) for result in results if result]
 
 
 async def echo(value: Any) -> Any:
