@@ -20,7 +20,7 @@ from simpul.django.checks import check_settings
 from simpul.django.connection import options_of
 
 from tests.django.in_process import django_settings
-from tests.harness.support import DEADLINE_S, NodeProcess
+from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 
 @pytest.fixture
@@ -187,6 +187,21 @@ def test_get_or_set_stores_nothing_after_a_removal(caches: list[SimpulCache], ke
         assert reader.get_or_set(key, lambda remove=remove: (remove(), value)[1]) == value
         assert writer.get(key) is None
     assert (reader.get_or_set(key, lambda: value), writer.get(key)) == (value, value)
+
+
+@pytest.mark.parametrize("is_deleted", [False, True])
+def test_slow_get_or_set_is_stored_unless_its_key_was_deleted(
+    nodes: list[NodeProcess], name: Callable[[], str], is_deleted: bool
+) -> None:
+    cache = SimpulCache(nodes[0].url, {"KEY_PREFIX": name(), "OPTIONS": {"COMPUTE": 0.05}})
+    read = {"key": cache._name("row", None), "stale_ms": 1}
+
+    def load_slowly() -> str:
+        wait_until(lambda: "filling_ms" not in nodes[0].ok("/cache/get", **read), "the lease to expire")
+        cache.delete("row" if is_deleted else "other")
+        return "old"
+
+    assert (cache.get_or_set("row", load_slowly), cache.get("row")) == ("old", None if is_deleted else "old")
 
 
 @pytest.mark.filterwarnings("ignore::django.core.cache.CacheKeyWarning")
