@@ -42,7 +42,7 @@ test("a worker runs with signals that are not Node's, and without a global TextE
   assert.deepEqual([error.message, dead], ["refused", true]);
 });
 
-test("the poll that restores settings leaves the caller's context, and publishes and jobs keep it", async (t) => {
+test("the poll that restores settings and jobs leave the caller's context, and publishes keep it", async (t) => {
   shorten(t, "queue/declarations", "CHECK_EVERY_MS", 10);
   const trace = new AsyncLocalStorage();
   const spans = [];
@@ -60,7 +60,7 @@ test("the poll that restores settings leaves the caller's context, and publishes
   });
   await until(() => parentsOf("/cluster/emptied").length >= 3);
   assert.deepEqual(parentsOf("/cluster/emptied").slice(0, 3), ["request", undefined, undefined]);
-  assert.deepEqual([inJob, ...parentsOf("/queue/publish")], ["request", "request"]);
+  assert.deepEqual([inJob, ...parentsOf("/queue/publish")], [undefined, "request"]);
 });
 
 test("a job that blocks beyond its time limit completes, and the log says for how long", async (t) => {

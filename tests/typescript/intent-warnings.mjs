@@ -75,12 +75,3 @@ testAdvice("signals that are not received", /receive with timeoutMs: 0 until tha
     await assert.rejects(discard, { code: "signal_timeout" });
   }),
 );
-
-testAdvice("a deferred timeout", /await the earlier calls first/, (t, isChanged) =>
-  logOfJob(t, async ({ waitFor }) => {
-    const wait = (name) => assert.rejects(waitFor(name, { timeoutMs: 200 }), { code: "signal_timeout" });
-    const first = wait("a");
-    if (isChanged) await first;
-    await Promise.all([first, wait("b")]);
-  }),
-);

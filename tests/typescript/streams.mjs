@@ -273,7 +273,7 @@ test("a reader continues after a break, and ends at an abort or a close", async 
   finish.open();
   assert.deepEqual(await read(job, { after }), []);
   assert.deepEqual(await read(job, { after: "unknown" }), ["gap", "begin null", "null: 1"]);
-  await assert.rejects(job.stream({ from: after }).next(), TypeError);
+  assert.throws(() => job.stream({ from: after }), TypeError);
 });
 
 for (const [title, startReading] of [
