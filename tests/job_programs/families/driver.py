@@ -77,8 +77,9 @@ class Operator(Driver):
         for topic in self.topics:
             self._node.ok("/queue/settings", topic=topic.name, **self._scenario.topic_settings)
         for job in self._unpublished:
-            keep = self._scenario.keep_s
-            await self._sp.enqueue(self.topic, TASK, [job.argument], id=job.name, key=job.key, ttl=job.ttl, keep=keep)
+            # Not `enqueue`, whose check for a taken id the node of a release does not know.
+            data = {"task": TASK, "args": [job.argument], "kwargs": {}}
+            await self.topic.publish(data, id=job.name, key=job.key, ttl=job.ttl, keep=self._scenario.keep_s)
         self._unpublished.clear()
 
     def _kick_postponed(self) -> None:
