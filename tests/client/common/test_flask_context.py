@@ -8,14 +8,13 @@ from flask import Flask
 from flask_sqlalchemy import SQLAlchemy
 from simpul import AsyncSimpul, Simpul
 
-from tests.client.worker.running import result_of, workers_of
 from tests.harness.support import DEADLINE_S
 
 WARNING = "Jobs share the Flask application context"
 
 
 @pytest.mark.parametrize(("hook", "is_shared"), [(None, True), ("unrelated", True), ("app_context", False)])
-async def test_worker_warns_once_if_jobs_share_the_session_of_a_pushed_context(
+def test_worker_warns_once_if_jobs_share_the_session_of_a_pushed_context(
     sp: Simpul, name: Callable[[], str], caplog: pytest.LogCaptureFixture, hook: str | None, is_shared: bool
 ) -> None:
     app, sessions = Flask(__name__), set()
@@ -28,10 +27,9 @@ async def test_worker_warns_once_if_jobs_share_the_session_of_a_pushed_context(
     def use_session() -> None:
         sessions.add(db.session())
 
-    with app.app_context():
-        async with workers_of(sp):
-            for job in [use_session.enqueue() for _ in range(3)]:
-                await result_of(job)
+    with app.app_context(), sp.running_workers():
+        for job in [use_session.enqueue() for _ in range(3)]:
+            job.result(wait=DEADLINE_S)
     assert (len(sessions), caplog.text.count(WARNING)) == ((1, 1) if is_shared else (3, 0))
 
 
@@ -43,7 +41,7 @@ async def test_async_worker_warns_only_inside_a_context(
     async def idle() -> None: ...
 
     with Flask(__name__).app_context() if is_pushed else nullcontext():
-        async with workers_of(asp):
+        async with asp.running_workers():
             for job in [await idle.enqueue() for _ in range(2)]:
                 await job.result(wait=DEADLINE_S)
     assert (WARNING in caplog.text) == is_pushed

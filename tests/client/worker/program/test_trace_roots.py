@@ -193,7 +193,7 @@ def test_jobs_of_the_django_command_leave_the_span_around_it(shop: Shop, command
 @pytest.mark.parametrize(
     "call", ["in_block()", "sp.run_workers()", "asyncio.run(in_async_block())", "run_worker('shop')"]
 )
-def test_long_running_workers_leave_the_span_and_only_a_block_leaves_the_baggage(shop: Shop, call: str) -> None:
+def test_workers_that_run_until_stopped_leave_the_current_span_and_keep_its_baggage(shop: Shop, call: str) -> None:
     shop.enqueue("work", "returns")
     shop.enqueue("work", "returns")
     program = launch(shop, TASKS + COMMAND.format(call=call), "shop.py", ASYNC="yes" if "async" in call else "")
@@ -203,8 +203,7 @@ def test_long_running_workers_leave_the_span_and_only_a_block_leaves_the_baggage
     log_at_exit(program)
     assert roots(shop) == [True, True]
     assert names_in_trace_of(shop, "caller") == {"caller", "afterwards"}
-    baggage = {} if "block" in call else {"region": "eu"}
-    assert [job["baggage"] for job in records(shop, "job")] == [baggage] * 2
+    assert [job["baggage"] for job in records(shop, "job")] == [{"region": "eu"}] * 2
 
 
 @pytest.mark.first_cases(2)

@@ -55,9 +55,7 @@ def test_frozen_exception_passes_steps_hooks_spans_and_the_job_log_unchanged(
     assert job.status().error == "Declined: 7"
 
 
-def test_sentry_gets_no_unhandled_event_for_retry_and_reject(
-    urls: list[str], name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_sentry_gets_no_unhandled_event_for_retry_and_reject(urls: list[str], name: Callable[[], str]) -> None:
     events: list[Any] = []
 
     async def fail() -> None:
@@ -77,6 +75,7 @@ def test_sentry_gets_no_unhandled_event_for_retry_and_reject(
         dsn="",
         before_send=lambda event, _: events.append(event),
     )
-    monkeypatch.setattr(sentry_sdk.get_global_scope(), "client", sentry)  # as `sentry_sdk.init` does
-    asyncio.run(run_worker())
+    with sentry_sdk.new_scope() as scope:
+        scope.set_client(sentry)
+        asyncio.run(run_worker())
     assert [event["exception"]["values"][-1]["type"] for event in events] == ["KeyError"]
