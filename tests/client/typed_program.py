@@ -106,6 +106,9 @@ def tasks(sp: Simpul) -> None:
     job.child("count", count.call(Order(7))).upper()  # type: ignore[union-attr]
     job.retrying().step("resize", resize, 7)  # type: ignore[arg-type]
 
+    assert_type(sp.remote_task("orders", "find", Order).enqueue(7, paid=True).result(), Order)
+    assert_type(sp.remote_task("orders", "find").options(key="ada").enqueue(7), Job[Any])
+
     @sp.fallback_task("others")
     def run(call: TaskCall) -> str:
         return call.task

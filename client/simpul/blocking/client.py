@@ -14,7 +14,7 @@ from simpul.blocking.atomic import Atomic
 from simpul.blocking.cache_client import CacheClient
 from simpul.blocking.cached import Arguments, Result
 from simpul.blocking.lock import Lock, Function, locked
-from simpul.blocking.task import Batch, Job, Task, batch, enqueue, fallback_task, task
+from simpul.blocking.task import Batch, Job, Task, batch, enqueue, fallback_task, remote_task, task
 from simpul.blocking.topic import Topic
 from simpul.common.arguments.argument_names import explains_arguments
 from simpul.common.arguments.misread_flags import refuse_text_for_false
@@ -248,6 +248,27 @@ class Simpul(CacheClient):
         )
         return decorate(topic) if callable(topic) else decorate
 
+    @overload
+    def remote_task(
+        self, topic: str | Topic[Any], name: str, type: type[Result], *, keep: Seconds | None = None
+    ) -> Task[..., Result]: ...
+    @overload
+    def remote_task(
+        self, topic: str | Topic[Any], name: str, type: UnionType | None = None, *, keep: Seconds | None = None
+    ) -> Task[..., Any]: ...
+    def remote_task(
+        self, topic: str | Topic[Any], name: str, type: Any = None, *, keep: Seconds | None = None
+    ) -> Task[..., Any]:
+        """The task `name` of `topic` that another program runs, in any language. This registers no worker.
+
+        Its `enqueue`, `call` and `options` work as those of any task. Arguments must be plain JSON. A TypeScript task
+        gets the keyword arguments as one object, after the others. `type` is that of the result, which is otherwise
+        plain JSON. `keep` is as for `task`.
+
+        In a test, an ordinary task with the same topic and name fakes it.
+        """
+        return remote_task(self._topic_of(topic), name, type, keep)
+
     def fallback_task(
         self,
         topic: str | Topic[Any],
@@ -362,9 +383,7 @@ class Simpul(CacheClient):
         """
         found, cursor = list[ListedTopic](), None
         while len(found) < max:
-            page = topic_admin.topics(
-                self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body
-            )
+            page = topic_admin.topics(self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body)
             found += page.topics
             if (cursor := page.cursor) is None:
                 break
