@@ -1,8 +1,11 @@
 """The arguments and results of jobs arrive as they were, on every way that a job takes."""
 
+import copy
+import pickle
 from collections.abc import Callable
 from datetime import datetime, timedelta
 from decimal import Decimal
+from http import HTTPMethod
 from typing import Annotated, Any
 from unittest.mock import Mock
 from zoneinfo import ZoneInfo
@@ -10,7 +13,10 @@ from zoneinfo import ZoneInfo
 import pytest
 from pydantic import AfterValidator, BaseModel
 from simpul import Simpul, Task
-from simpul.common.payload.values import pack_result
+from simpul.common.payload import encode
+from simpul.common.payload.notes import ValueChanged
+from simpul.common.payload.values import notes_of, pack_result
+from simpul.tasks.functions import TaskFunction, _decode_call, call_by_name
 from simpul.testing import SimpulFixture
 from simpul.worker_program.frames import Ended, Reader
 
@@ -51,6 +57,9 @@ WAYS: dict[str, Callable[[Simpul, Task[..., Any], Any], object]] = {
     "atomic": in_group,
     "schedule": by_schedule,
     "coalesce": coalesced,
+    "pickle": lambda sp, task, value: sp.topic(TOPIC).publish(pickle.loads(pickle.dumps(task.call(value)))),
+    "copy": lambda sp, task, value: sp.topic(TOPIC).publish(copy.copy(task.call(value))),
+    "deepcopy": lambda sp, task, value: sp.topic(TOPIC).publish(copy.deepcopy(task.call(value))),
 }
 
 
@@ -88,6 +97,41 @@ def test_receiver_of_an_enqueue_by_name_chooses_its_own_classes(sp: SimpulFixtur
     job = sp.enqueue(TOPIC, "show", [Decimal("9.90"), Price(cents=12)], keep=60)
     sp.drain()
     assert job.result(0) == ["9.90", {"cents": 1200}]
+
+
+@pytest.mark.parametrize(
+    ("value", "kind", "corrected"),
+    [
+        (Decimal("9.90"), Any, Decimal),
+        ({7: 12}, dict, dict[int, int]),
+        ({"due": [NINE_IN_ROME]}, dict[str, Any] | None, dict[str, list[datetime]]),
+        ({1, 2}, Any, set[int]),
+    ],
+)
+def test_enqueue_by_name_is_refused_by_a_receiver_whose_annotation_leaves_the_type_open(
+    value: Any, kind: Any, corrected: Any
+) -> None:
+    def received(annotation: Any) -> Any:
+        def show(value) -> None: ...
+
+        show.__annotations__["value"] = annotation
+        call = call_by_name("show", [value], None)
+        args, _ = TaskFunction(show, "show", None).arguments(_decode_call(encode(call)), notes_of(call))
+        return args[0]
+
+    with pytest.raises(ValueChanged, match=r"show\(\): the argument value would be read as plain JSON"):
+        received(kind)
+    assert received(corrected) == value
+
+
+def test_enqueue_by_name_passes_plain_json_and_tuples_without_an_annotation(sp: SimpulFixture) -> None:
+    @sp.task(TOPIC, keep=60)
+    def show(rows, options: dict):
+        return [rows, options]
+
+    job = sp.enqueue(TOPIC, "show", [[(1, "a")], {"method": HTTPMethod.GET}], keep=60)
+    sp.drain()
+    assert job.result(0) == [[[1, "a"]], {"method": "GET"}]
 
 
 async def test_results_that_share_an_ack_keep_their_own_notes(sp: SimpulFixture) -> None:
