@@ -617,6 +617,16 @@ class ClaimExpired(SimpulError):
     limit_ms: int
 
 
+class KeyLimitsFull(SimpulError):
+    """Too many ordering keys with limits."""
+
+    code = "key_limits_full"
+    status = 409
+    retry = "no"
+    limit: int
+    topic: str
+
+
 class SchedulesFull(SimpulError):
     """Too many schedules."""
 
@@ -1370,6 +1380,7 @@ BY_CODE: dict[str, type[SimpulError]] = {
     "topic_unknown": TopicUnknown,
     "consumers_full": ConsumersFull,
     "claim_expired": ClaimExpired,
+    "key_limits_full": KeyLimitsFull,
     "schedules_full": SchedulesFull,
     "schedule_unknown": ScheduleUnknown,
     "topic_keys_wanted": TopicKeysWanted,

@@ -111,6 +111,10 @@ RETENTION_MS_MAX = 365 * 24 * 60 * 60 * 1000
 DEDUP_MS_MAX = 24 * 60 * 60 * 1000
 CONCURRENCY_MAX = 1_000_000
 KEY_CONCURRENCY_MAX = 1_000
+LIMITED_KEYS_MAX = 100_000
+"""Ordering keys with limits of their own, in one topic or subscription."""
+KEY_CHANGES_MAX = 1_000
+"""Ordering keys whose limits one request changes."""
 RATE_PER_S_MAX = 1_000_000
 RATE_MAX = 1_000_000_000
 """Deliveries in one window, of a topic or of an ordering key."""

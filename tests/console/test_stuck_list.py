@@ -40,7 +40,7 @@ def test_backlog_behind_a_delayed_retry_is_listed(page: Page, node: NodeProcess)
 
 
 def test_backlog_links_to_the_jobs_that_hold_its_key_and_key_hold_frees_them(page: Page, node: NodeProcess) -> None:
-    node.ok("/queue/settings", topic="documents", key_concurrency=2)
+    node.ok("/queue/configure-keys", topic="documents", limits=[{"key": "<acme>", "key_concurrency": 2}])
     node.ok("/queue/publish", topic="documents", messages=[{"data": 1, "key": "<acme>", "delay_ms": 500_000}] * 100)
     messages = [{"id": f"doc-{number}", "data": 1, "key": "<acme>"} for number in range(5)]
     node.ok("/queue/publish", topic="documents", messages=messages)
@@ -59,6 +59,7 @@ def test_backlog_links_to_the_jobs_that_hold_its_key_and_key_hold_frees_them(pag
     page.locator("input[name=key_concurrency]").fill("3")
     page.keyboard.press("Enter")
     expect(page.get_by_text("key_hold is while_running")).to_be_visible()
+    node.ok("/queue/configure-keys", topic="documents", limits=[{"key": "<acme>", "key_concurrency": None}])
     assert len(node.ok("/queue/consume", topic="documents", max=10)["messages"]) == 3
     node.ok("/queue/delete", topic="documents", force=True)
 

@@ -57,6 +57,7 @@ MUTATIONS: dict[str, Once] = {
     "queue.ack_consume": lambda run, rid: run.ack_consume("m1", request_id=rid),
     "queue.nack": lambda run, rid: run.hand_back("m1", request_id=rid),
     "queue.configure": lambda run, rid: run.configure(max_deliveries=3, request_id=rid),
+    "queue.configure_keys": lambda run, rid: run.configure_keys({"key": "k", "key_rate": 3}, request_id=rid),
     "queue.cancel": lambda run, rid: run.call("queue.cancel", "topic", id="m1", request_id=rid),
     "queue.suspend": lambda run, rid: run.call(
         "queue.suspend", "topic", name="s", state="sleeping", duration_ms=9_000, **bare("m1"), request_id=rid
@@ -124,6 +125,7 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.read_stream": lambda run: run.call("queue.read_stream", "topic", id="m1"),
     "queue.peek": lambda run: run.call("queue.peek", "topic", state="ready", offset=0, limit=10),
     "queue.export": lambda run: run.call("queue.export", "topic", part="ready", member="", place=0),
+    "queue.key_limits": lambda run: run.call("queue.key_limits", "topic"),
     "queue.search": lambda run: run.call("queue.search", "topic", cursor=0),
     "queue.finish_times": lambda run: run.call("queue.finish_times", "topic", offset=0, limit=10),
     "queue.dead_groups": lambda run: run.call("queue.dead_groups", "topic", offset=0),

@@ -527,10 +527,10 @@ class TopicMachine(World):
     def configure(self, change: tuple[str, Any]) -> None:
         topic, (name, value) = self.topic, change
         reply = self.run.configure(**as_sent(name, value))
-        changes_slots = name == "key_concurrency" and (value or 1) != (topic.settings.key_concurrency or 1)
+        ends_order = name == "key_concurrency" and (value or 1) > 1 and (topic.settings.key_concurrency or 1) == 1
         if name == "key_hold" and value != "while_running" and topic.frees_slots() and topic.has_keyed_messages():
             assert reply == ("topic_in_use", [b"key_hold"])
-        elif changes_slots and topic.key_slots_used and not topic.frees_slots():
+        elif ends_order and topic.key_slots_used and not topic.frees_slots():
             assert reply == ("topic_in_use", [b"key_concurrency"])
         elif name == "max_length" and value and value < min(topic.length(), topic.settings.max_length or math.inf):
             assert reply == ("topic_in_use", [b"max_length"])

@@ -15,6 +15,7 @@ from simpul.blocking.cached import Cached
 from simpul.cache.cache_calls import Entry
 from simpul.cache.rate_limit import RateLimit, RateLimitsVerdict, RateVerdict
 from simpul.queue.failure import Reject, Retry, UnknownTask
+from simpul.queue.key_limits import KeyLimits
 from simpul.queue.publish_options import JobOptions, PublishOptions
 from simpul.queue.publishing import Published
 from simpul.queue.redrive import Skipped, SkippedJob
@@ -41,6 +42,7 @@ _CLASSES: tuple[type[Any], ...] = (
     Held,
     Topic,
     TopicSettings,
+    KeyLimits,
     TopicStatus,
     Published,
     Message,

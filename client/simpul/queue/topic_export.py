@@ -10,7 +10,7 @@ import msgspec
 
 from simpul.api_types import ExportedMessage, ExportedPage, ExportRequest
 from simpul.errors import TopicUnknown
-from simpul.queue import schedules
+from simpul.queue import key_limits, schedules
 from simpul.queue.export_file import QueueLine, encode_line, without_none
 from simpul.queue.message import Source
 from simpul.queue.transfer import Exported, Progress, QueueName, require_whole, state_of
@@ -18,6 +18,8 @@ from simpul.transport.call import Flow, call
 
 _log = logging.getLogger("simpul")
 _SPOOLED_BYTES = 1 << 20
+_KEYS_PER_LINE = 1000
+"""An import sets the key limits of a line with one request."""
 _JOURNAL_HEADER = "simpul-journal"
 
 
@@ -35,7 +37,7 @@ def exporting(topic: Source, file: IO[bytes], progress: Progress | None) -> Flow
         place = QueueName(topic.name, subscription)
         state = topic_state if subscription is None else (yield from state_of(place))
         summary.was_paused &= state["settings"]["paused_out"]
-        yield from _export_queue(place, state["settings"], file, summary, progress)
+        yield from _export_queue(place, state, file, summary, progress)
     file.writelines(encode_line(schedule=without_none(schedule)) for schedule in planned)
     file.write(encode_line(end=summary.messages))
     if summary.streams:
@@ -45,7 +47,7 @@ def exporting(topic: Source, file: IO[bytes], progress: Progress | None) -> Flow
 
 
 def _export_queue(
-    place: QueueName, settings: dict[str, Any], file: IO[bytes], summary: Exported, progress: Progress | None
+    place: QueueName, state: dict[str, Any], file: IO[bytes], summary: Exported, progress: Progress | None
 ) -> Flow[None]:
     """Waiting and new delayed messages are read before the ready ones, which they may join meanwhile. They are written
     after them, because that is the order of their keys.
@@ -56,7 +58,9 @@ def _export_queue(
             request = ExportRequest(topic=place.name, subscription=place.subscription, cursor=cursor)
             page = msgspec.json.decode((yield call(request)).body, type=ExportedPage)
             if not cursor:
-                file.write(encode_line(queue=QueueLine(place.subscription, settings, page.idle_ms)))
+                file.write(encode_line(queue=QueueLine(place.subscription, state["settings"], page.idle_ms)))
+                if state.get("limited_keys"):
+                    yield from _export_key_limits(place, file)
             for message in page.messages:
                 _drop_journal_header(message)
                 is_new = message.state == "delayed" and message.delivered_ms is None
@@ -75,6 +79,12 @@ def _export_queue(
         for later in (waiting, delayed):
             later.seek(0)
             file.writelines(later)
+
+
+def _export_key_limits(place: QueueName, file: IO[bytes]) -> Flow[None]:
+    keys = yield from key_limits.stored(place)
+    for start in range(0, len(keys), _KEYS_PER_LINE):
+        file.write(encode_line(key_limits=keys[start : start + _KEYS_PER_LINE]))
 
 
 def _drop_journal_header(message: ExportedMessage) -> None:

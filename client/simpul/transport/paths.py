@@ -45,6 +45,7 @@ OPERATOR_PREFIX = r"^/(access|cluster|health|scripts|test)\b"
 """The groups of paths that a proxy may close on purpose."""
 OPERATOR_PATHS = {
     "/lock/force-release",
+    "/queue/configure-keys",
     "/queue/delete",
     "/queue/import",
     "/queue/kick",

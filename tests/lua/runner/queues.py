@@ -184,6 +184,9 @@ class QueueCalls(BaseRunner):
     def configure(self, *, topic: str = "topic", request_id: str = "", **changes: Any) -> Reply:
         return self.call("queue.configure", topic, changes=pack(changes), request_id=request_id)
 
+    def configure_keys(self, *changes: dict[str, Any], topic: str = "topic", request_id: str = "") -> Reply:
+        return self.call("queue.configure_keys", topic, changes=pack(changes), request_id=request_id)
+
     def peek(self, state: str, *, topic: str = "topic", offset: int = 0, limit: int = 100) -> list[tuple[bytes, ...]]:
         """Groups of id, time, delivered, record and reason."""
         fields = self.call("queue.peek", topic, state=state, offset=offset, limit=limit).fields

@@ -116,7 +116,7 @@ COMMANDS = {
     "rerun": rerun(RUNS),
     "dry rerun": rerun(None, dry_run=True),
 }
-NOT_REPAIRS = {"delete", "settings", "unsubscribe"}
+NOT_REPAIRS = {"configure-keys", "delete", "settings", "unsubscribe"}
 
 
 async def export(node: DirectNode, topic: str, subscription: str | None = None) -> list[Any]:

@@ -49,6 +49,7 @@ export const OPERATOR_PREFIX = /^\/(access|cluster|health|scripts|test)\b/;
 /** The other paths that a proxy may close on purpose. */
 export const OPERATOR_PATHS: ReadonlySet<string> = new Set([
   "/lock/force-release",
+  "/queue/configure-keys",
   "/queue/delete",
   "/queue/import",
   "/queue/kick",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 import msgspec
@@ -14,6 +15,7 @@ from simpul.error import SimpulError
 if TYPE_CHECKING:
     from simpul.api_types import Found, Step
     from simpul.blocking.topic import Topic
+    from simpul.queue.topic_status import TopicStatus
 
 _EXPLAINED_MAX = 100
 """The most ids of one kick that are explained. Each may take a request."""
@@ -38,17 +40,26 @@ def explain_kick(source: Topic, ids: list[str], kicked: int) -> int:
     rate_held = 0
     for job in pending:
         waits = ", ".join(map(describe_wait, _lasting_waits(job)))
-        has_key_rate = bool(job.message.key and status.settings.get("key_rate"))
         if waits:
             echo(f"simpul: {job.id} goes on waiting, because a kick does not end its wait: {waits}", err=True)
         elif job.state == "waiting":
             echo(f"simpul: {job.id} does not run now: it waits for {_blocker_of(job)}", err=True)
-        elif has_key_rate and job.state != "inflight":
+        elif job.state != "inflight" and _has_key_rate(source, status, job.message.key):
             rate_held += job.state == "delayed"
             echo(f"simpul: {job.id} runs only when key_rate allows it. A kick does not lift that limit", err=True)
     if (kicked or pending) and status.consume_paused:
         echo(f"simpul: deliveries of {source.name} are paused, so no job starts until you resume them", err=True)
     return rate_held
+
+
+def _has_key_rate(source: Topic, status: TopicStatus, key: str | None) -> bool:
+    if not key:
+        return False
+    if status.settings.get("key_rate"):
+        return True
+    with suppress(SimpulError):  # the kick has succeeded, and this is only for a hint
+        return "key_rate" in source.key_limits(key).get(key, {})
+    return False
 
 
 def ids_to_explain(source: Topic, given_ids: tuple[str, ...]) -> list[str]:

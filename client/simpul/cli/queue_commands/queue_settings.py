@@ -81,6 +81,45 @@ def _change(text: str) -> tuple[str, Any]:
         raise click.UsageError(f"{given}: {value!r} is not an integer") from None
 
 
+@click.command("key-limits")
+@click.argument("topic")
+@click.argument("key", required=False)
+@click.argument("changes", metavar="[NAME=VALUE]...", nargs=-1)
+@subscription_option
+@url_option
+@json_option
+def key_limits(
+    topic: str, key: str | None, changes: tuple[str, ...], subscription: str | None, url: str | None, as_json: bool
+) -> None:
+    """Change the limits of the ordering key KEY, and print them. Without KEY, print those of all keys that have any.
+
+    The names are key_concurrency and key_rate. NAME= resets one, so that the setting of TOPIC applies.
+
+    \b
+    Examples:
+      simpul queue key-limits exports acme key_concurrency=8 key_rate=
+      simpul queue key-limits exports
+    """
+    from simpul.queue.key_limits import NAMES  # noqa: PLC0415
+
+    requested = dict(map(_change, changes))
+    if others := requested.keys() - NAMES:
+        raise click.UsageError(f"{min(others)} is a setting of the whole topic. A key has: {', '.join(NAMES)}")
+    if key is not None and key.replace("-", "_").startswith(tuple(f"{name}=" for name in NAMES)):
+        raise click.UsageError(f"name the key before its limits: simpul queue key-limits TOPIC KEY {key}")
+    source = topic_of(topic, subscription, url)
+    if key is not None and requested:
+        source.configure_key(key, **requested)
+    found = source.key_limits(key)
+    if as_json:
+        echo(compact(found))
+        return
+    if not found:
+        warn_if_wrong_topic(topic, source.status())
+    for name, limits in found.items():
+        echo(f"{as_line(name)}  {' '.join(f'{limit}={value}' for limit, value in limits.items())}")
+
+
 @click.command()
 @click.argument("topic")
 @subscription_option
@@ -180,4 +219,4 @@ def resume(topic: str, only: str | None, subscription: str | None, url: str | No
         hints.warning(f"publishing to {topic} is still paused. To resume it: {command}")
 
 
-COMMANDS = (settings, status, pause, resume)
+COMMANDS = (settings, key_limits, status, pause, resume)

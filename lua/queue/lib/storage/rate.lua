@@ -2,10 +2,13 @@
 --   rate_per_s  a token bucket for the queue. The field `rate_used` has the time up to which its tokens are spent
 --   rate        a sliding window of `per_ms` for the queue (see lib/sliding_window). The field `rate_log` logs its deliveries
 --   key_rate    such a window for each ordering key. A message over this limit is held back, which means that it is delayed so
---               that messages with other ordering keys can pass it
+--               that messages with other ordering keys can pass it. An ordering key may have a limit of its own (see
+--               queue/lib/storage/key_limits)
 local SlidingWindow = require("lib.sliding_window")
 local Limits = require("limits")
 local Due = require("queue.lib.storage.due")
+local KeyLimits = require("queue.lib.storage.key_limits")
+local ReadBudget = require("queue.lib.storage.read_budget")
 local Record = require("queue.lib.storage.record")
 local Scores = require("queue.lib.storage.scores")
 
@@ -85,9 +88,13 @@ end
 -- Applies `key_rate` to a message that is about to be delivered. If its ordering key is over the limit, holds the message back
 -- and returns true. Otherwise counts the delivery and returns false.
 function Rate.hold_back_or_count(queue, id, key)
+  local limit = KeyLimits.rate(queue, key)
+  if not limit then
+    return false
+  end
   local field = key_log_field .. key
   local window = recent_deliveries(queue, field)
-  local room, next_at = SlidingWindow.room(window, queue.config.key_rate, 1)
+  local room, next_at = SlidingWindow.room(window, limit, 1)
   if room == 0 then
     hold_back(queue, id, key, next_at)
     return true
@@ -97,6 +104,37 @@ function Rate.hold_back_or_count(queue, id, key)
   redis.call("ZADD", queue.seen, expires_at, field)
   Due.process_by(queue, expires_at)
   return false
+end
+
+-- Makes the held-back messages of an ordering key due now, so that a raised rate applies to them. It examines at most `steps_left`
+-- delayed messages, and returns how many steps remain. If these do not suffice, all the messages keep their time and their order.
+function Rate.end_hold(queue, key, steps_left)
+  local first_due_at = redis.call("HGET", queue.flow, key_held_field .. key)
+  local returns_at = math.ceil(tonumber(first_due_at or 0))
+  if returns_at <= queue.now_ms or steps_left == 0 then
+    return steps_left
+  end
+  local found =
+    redis.call("ZRANGEBYSCORE", queue.delayed, first_due_at, "(" .. returns_at, "WITHSCORES", "LIMIT", 0, steps_left + 1)
+  if #found / 2 > steps_left then
+    return 0
+  end
+  local held = {}
+  for at = 1, #found, 2 do
+    local id = found[at]
+    if not ReadBudget.has_room(queue) then
+      return 0
+    end
+    local is_held_back = redis.call("HGET", queue.messages, Record.reason_field .. id) == Record.with_claim("", returns_at)
+    if is_held_back and select(3, Record.attributes_of(ReadBudget.read_record(queue, id))) == key then
+      held[#held + 1] = id
+    end
+  end
+  for _, id in ipairs(held) do
+    redis.call("ZINCRBY", queue.delayed, string.format("%.0f", queue.now_ms - returns_at), id)
+  end
+  redis.call("HDEL", queue.flow, key_held_field .. key)
+  return steps_left - #found / 2
 end
 
 -- Deletes the rate state of ordering keys whose logs have expired. `members` are those that the caller has removed from `seen`.

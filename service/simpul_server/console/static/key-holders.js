@@ -31,7 +31,7 @@ export async function findKeyHolders(about, key, slots) {
 }
 
 export function KeyHolders({ topic, orderingKey, holders }) {
-  return html`<p>The key <strong><${Whole}>${orderingKey}<//></strong> has ${plural(topic.settings.key_concurrency, "slot")}.
+  return html`<p>The key <strong><${Whole}>${orderingKey}<//></strong> has ${plural(topic.keyLimits.key_concurrency, "slot")}.
       ${holders.map(({ id, wait }) => html`<br /><${JobLink} topic=${topic} id=${id} /> holds a slot. ${escaped(wait)}`)}</p>
     <p>With the setting <code>key_hold=while_running</code>, <${Link} to=${pathOf(topic, "delayed")}>delayed jobs<//> free their slots, and later jobs of their key pass them.</p>`;
 }

@@ -15,6 +15,7 @@ from simpul_server.queue.admin.settings import (
     TopicSettings,
     explicit_defaults_in,
     is_subscription,
+    limited_keys_in,
     subscriptions_in,
     unpack,
 )
@@ -116,6 +117,8 @@ class TopicState(msgspec.Struct):
     running, or follows within 10 s."""
     explicit_defaults: list[str] | UnsetType = UNSET
     """The `settings` that somebody has set to the value of their default. Given only if there are any."""
+    limited_keys: int | UnsetType = UNSET
+    """Number of ordering keys that have limits of their own. Given only if there are any."""
 
 
 @read(
@@ -207,6 +210,7 @@ async def _read_state(queues: QueueContext, topic: Topic) -> tuple[TopicState, b
         dropped=reply.dropped,
         settings=unpack(reply.settings),
         explicit_defaults=explicit_defaults_in(reply.settings) or UNSET,
+        limited_keys=limited_keys_in(reply.settings) or UNSET,
         subscription=topic.subscription,
         errors=[
             TopicError(message_id, at_ms, last_delivery(delivery.encode()).consumer, text)

@@ -41,7 +41,7 @@ def test_new_settings_apply_to_existing_messages(run: Runner) -> None:
     assert run.hand_back(run.receipt()).fields == [b"dead", 0]
 
 
-def test_changing_key_concurrency_is_refused_while_keyed_messages_are_pending(run: Runner) -> None:
+def test_raising_key_concurrency_from_one_is_refused_while_keyed_messages_are_pending(run: Runner) -> None:
     run.publish(Message("a", key="k"))
     before = run.snapshot()
     assert run.configure(key_concurrency=2) == ("topic_in_use", [b"key_concurrency"])

@@ -90,13 +90,6 @@ def test_surplus_slots_vanish_as_they_are_freed(run: Runner) -> None:
     assert run.peek_ids("ready") == ["d"]
 
 
-@pytest.mark.parametrize("limit", [2, 4])
-def test_key_concurrency_above_one_cannot_change_without_key_hold(run: Runner, limit: int) -> None:
-    run.configure(key_concurrency=3)
-    publish(run, "a")
-    assert run.configure(key_concurrency=limit) == ("topic_in_use", [b"key_concurrency"])
-
-
 @pytest.mark.parametrize("off", ["", "until_end"])
 def test_key_hold_cannot_be_turned_off_while_a_keyed_message_exists(run: Runner, off: str) -> None:
     run.configure(key_hold="while_running")

@@ -1,0 +1,58 @@
+// The ordering keys of a topic that have limits of their own, and the form that changes them.
+
+import { html, useState } from "./vendor/htm-preact.js";
+import { post } from "./api.js";
+import { Action, Name, Problem, Table, count, plural, titleOf, useCursor, useLive } from "./parts.js";
+import { valueOf } from "./settings.js";
+
+const HINTS = {
+  key_concurrency: "Messages of this key in flight at a time",
+  key_rate: "Deliveries of this key in any window of per_ms",
+};
+const NAMES = Object.keys(HINTS);
+const EVERY_MS = 10_000;
+
+/** The limits that apply to an ordering key: its own, or else those in the topic's `settings`. */
+export async function limitsOf(about, key, settings) {
+  const [own] = (await post("/queue/key-limits", { ...about, key })).limits;
+  return Object.fromEntries(NAMES.map((name) => [name, own?.[name] ?? settings[name]]));
+}
+
+/** Changes the limits of the key `limited`, or asks for a key. Only fields that the user has changed are sent. */
+export function ChangeKeyLimits({ about, limited, onDone }) {
+  const textOf = (name) => String(limited?.[name] ?? "");
+  const save = async (values) => {
+    const key = limited?.key ?? values.key;
+    const changed = NAMES.filter((name) => values[name].trim() !== textOf(name));
+    if (!changed.length) return "Nothing was changed.";
+    const limits = Object.fromEntries(changed.map((name) => [name, valueOf(name, values[name].trim())]));
+    await post("/queue/configure-keys", { ...about, limits: [{ key, ...limits }] });
+    return `${key}: ${changed.map((name) => `${name} is ${limits[name] ?? "that of the topic"}`).join(", ")}.`;
+  };
+  const question = limited
+    ? `Limits of the key ${limited.key}. An empty field means the setting of ${titleOf(about)}.`
+    : `Give an ordering key of ${titleOf(about)} limits of its own. An empty field changes nothing.`;
+  return html`<${Action} label=${limited ? "Change limits" : "Limit a key"} question=${question} fields=${limited ? [] : [{ name: "key", title: "Ordering key" }]} run=${save} onDone=${onDone}>
+    <div class="settings">${NAMES.map((name) => html`<label key=${name}><code>${name}</code>
+      <input name=${name} defaultValue=${textOf(name)} autocomplete="off" /><small>${HINTS[name]}</small></label>`)}</div>
+  <//>`;
+}
+
+export function KeyLimits({ about, total, changes, onChange }) {
+  const [key, setKey] = useState("");
+  const [cursor, pager] = useCursor([key]);
+  const { value: page, error } = useLive(() => post("/queue/key-limits", { ...about, key: key || undefined, cursor }), [key, cursor], EVERY_MS, changes);
+  const rows = page && [...page.limits].sort((first, second) => first.key.localeCompare(second.key));
+  const limitColumn = (name) => [name, (row) => (row[name] === null ? "as the topic" : count(row[name])), true];
+  return html`<section><h2>Limits of ${plural(total, "key")}</h2>
+    <form class="filters" onSubmit=${(event) => event.preventDefault()}>
+      <label>Only the key <input value=${key} onInput=${(event) => setKey(event.target.value)} /></label>
+    </form>
+    <${Problem} error=${error} />
+    <${Table} label="Limits of keys" rows=${rows} idOf=${(row) => row.key} none=${key ? "This key has no limits of its own." : "This page has no keys."} columns=${[
+      ["Key", (row) => html`<${Name}>${row.key}<//>`],
+      ...NAMES.map(limitColumn),
+      ["Action", (row) => html`<${ChangeKeyLimits} about=${about} limited=${row} onDone=${onChange} />`],
+    ]} />
+    ${(cursor || page?.cursor) && pager(page?.cursor)}</section>`;
+}

@@ -1,0 +1,108 @@
+"""Change the limits of single ordering keys."""
+
+from typing import Annotated
+
+import msgspec
+from msgspec import UNSET, Meta, UnsetType
+
+from simpul_server.api.memory_classes import ADMINISTRATION
+from simpul_server.api.names import Name, RequestId, encode_name, identity_of
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import CHANGED
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import (
+    FieldInvalid,
+    FieldMissing,
+    KeyLimitsFull,
+    SubscriptionRequired,
+    SubscriptionUnknown,
+    TopicInUse,
+)
+from simpul_server.limits import KEY_CHANGES_MAX
+from simpul_server.queue.admin.configure import KeyConcurrency, Rate
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.queue.refusals import refusal
+from simpul_server.store.scripts.script_call import Script
+
+CONFIGURE_KEYS = Script("queue.configure_keys")
+_RESET = 0
+
+
+class KeyLimitsChange(msgspec.Struct, forbid_unknown_fields=True):
+    """Limits that are not named stay as they are. null resets a limit, so that the topic's setting applies."""
+
+    key: Name
+    """The ordering key."""
+    key_concurrency: KeyConcurrency | UnsetType | None = UNSET
+    """Largest number of messages of this key in flight at one time."""
+    key_rate: Rate | UnsetType | None = UNSET
+    """Largest number of deliveries of this key in any window of the topic's `per_ms`."""
+
+
+class ConfigureKeysRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which limits to change."""
+
+    limits: Annotated[list[KeyLimitsChange], Meta(min_length=1, max_length=KEY_CHANGES_MAX)]
+    """The changes, one for each ordering key."""
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    force: bool = False
+    """Whether to set limits even in a topic that delivers only to its subscriptions, as an import does."""
+    request_id: RequestId | None = None
+
+
+class KeysConfigured(msgspec.Struct):
+    """The limits were changed."""
+
+    topic: str
+    limited_keys: int
+    """Number of ordering keys that have limits of their own."""
+
+
+@operation(
+    CHANGED,
+    name="changeKeyLimits",
+    memory=ADMINISTRATION,
+    needs=(Need("queue:manage", "topic"),),
+    proxy_rule="may_be_closed",
+    errors=(KeyLimitsFull, SubscriptionRequired, SubscriptionUnknown, TopicInUse),
+    examples=(
+        Example(
+            {"topic": "t", "limits": [{"key": "acme", "key_concurrency": 8, "key_rate": 100}]}, KeysConfigured("t", 1)
+        ),
+    ),
+)
+async def configure_keys(queues: QueueContext, request: ConfigureKeysRequest) -> KeysConfigured:
+    """Give ordering keys limits of their own, which override the topic's. All changes are made, or none."""
+    reply = await queues.topics.call(
+        CONFIGURE_KEYS,
+        queues.topics.get(request.topic, request.subscription),
+        identity_of(CONFIGURE_KEYS.name, request, request.request_id),
+        changes=_packed(request.limits),
+        is_forced=1 if request.force else b"",
+    )
+    if reply.code == "topic_in_use":
+        reason = (
+            f"raising key_concurrency from 1 would change the order of those with the key "
+            f"{request.limits[reply.position].key!r}; if their order does not matter, set key_hold to while_running"
+        )
+        raise TopicInUse(topic=request.topic, reason=reason)
+    if not reply.is_ok:
+        raise refusal(reply, request.topic, request_id=request.request_id)
+    return KeysConfigured(request.topic, reply.total)
+
+
+def _packed(limits: list[KeyLimitsChange]) -> bytes:
+    """The changes in the form that the script takes. Raises FieldInvalid and FieldMissing."""
+    changes: dict[str, dict[str, str | int]] = {}
+    for position, change in enumerate(limits):
+        field = f"limits[{position}]"
+        encode_name(f"{field}.key", change.key)
+        if change.key in changes:
+            raise FieldInvalid(field=f"{field}.key", reason="appears twice")
+        if change.key_concurrency is UNSET and change.key_rate is UNSET:
+            raise FieldMissing(field=f"{field}.key_concurrency or {field}.key_rate")
+        named = msgspec.to_builtins(change)
+        changes[change.key] = {name: _RESET if value is None else value for name, value in named.items()}
+    return msgspec.msgpack.encode(list(changes.values()))

@@ -1,0 +1,68 @@
+"""List the ordering keys that have limits of their own."""
+
+from typing import Annotated
+
+import msgspec
+from msgspec import Meta
+
+from simpul_server.api.memory_classes import STORES_NOTHING
+from simpul_server.api.names import Name, encode_name
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import SHOWN
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import SubscriptionUnknown
+from simpul_server.queue.admin.inspect import check_known
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.store.connection.congestion import CallPriority
+from simpul_server.store.scripts.script_call import Script
+
+KEY_LIMITS = Script("queue.key_limits", priority=CallPriority.NEW_REQUEST)
+_SCAN_BOUNDARY = "0"
+"""The cursor with which a scan of Redis begins and ends."""
+
+
+class KeyLimitsRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which page of the limits to show."""
+
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    key: Name | None = None
+    """The only ordering key to show."""
+    cursor: Annotated[str, Meta(max_length=15, pattern="^[0-9]*$")] = ""
+    """Value of `cursor` in the previous page."""
+
+
+class LimitedKey(msgspec.Struct):
+    """The limits of an ordering key; null means that the topic's setting applies."""
+
+    key: str
+    key_concurrency: int | None
+    key_rate: int | None
+
+
+class KeyLimitsPage(msgspec.Struct):
+    """One page of the ordering keys that have limits of their own."""
+
+    limits: list[LimitedKey]
+    """About 1000 keys at most, in no order. Any page may be empty, and a key may be on two pages."""
+    cursor: str | None
+    """Value of `cursor` for the next page; null on the last page."""
+
+
+@operation(
+    SHOWN,
+    name="listKeyLimits",
+    memory=STORES_NOTHING,
+    needs=(Need("queue:read", "topic"),),
+    errors=(SubscriptionUnknown,),
+    examples=(Example({"topic": "t"}, KeyLimitsPage([LimitedKey("acme", 8, 100)], None)),),
+)
+async def key_limits(queues: QueueContext, request: KeyLimitsRequest) -> KeyLimitsPage:
+    """List the ordering keys that have limits of their own, page by page."""
+    topic = queues.topics.get(request.topic, request.subscription)
+    only_key = b"" if request.key is None else encode_name("key", request.key)
+    await check_known(queues, topic)
+    page = await queues.scripts.call(KEY_LIMITS, topic, cursor=int(request.cursor or _SCAN_BOUNDARY), key=only_key)
+    limits = [LimitedKey(stored.key, stored.key_concurrency or None, stored.key_rate or None) for stored in page.limits]
+    return KeyLimitsPage(limits, None if page.cursor == _SCAN_BOUNDARY else page.cursor)

@@ -1,0 +1,28 @@
+// Limits of single ordering keys. test_package.py runs this with a real node.
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { test } from "node:test";
+
+import { client } from "./helpers.mjs";
+
+test("configureKey changes the limits of a key that has messages, and keyLimits lists them", async (t) => {
+  const topic = client(t).sp.topic(randomUUID());
+  await topic.configure({ key_concurrency: 2 });
+  await topic.publishMany([1, 2, 3, 4, 5].map((data) => ({ data, key: "gold" })));
+  await topic.configureKey("gold", { key_concurrency: 4, key_rate: 9 });
+  assert.equal((await topic.counts()).ready, 4);
+  await topic.configureKey("gold", { key_concurrency: undefined, key_rate: null });
+  await topic.configureKey("free", { key_rate: 1 });
+  const free = { key: "free", key_concurrency: null, key_rate: 1 };
+  assert.deepEqual(await topic.keyLimits(), [free, { key: "gold", key_concurrency: 4, key_rate: null }]);
+  assert.deepEqual(await topic.keyLimits("free"), [free]);
+  assert.equal((await topic.configure({ key_concurrency: 3 })).key_concurrency, 3);
+});
+
+test("configureKey refuses a limit that is misspelt or not finite", async (t) => {
+  const topic = client(t).sp.topic(randomUUID());
+  for (const limits of [{ keyRate: 1 }, { key_rate: Infinity }, { key_concurrency: NaN }, 3]) {
+    await assert.rejects(topic.configureKey("gold", limits), TypeError);
+  }
+  assert.deepEqual(await topic.keyLimits(), []);
+});
