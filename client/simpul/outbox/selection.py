@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
 
 from simpul.outbox.rows import KEY_START, KeyedRow, Row, grouped, key_text
 
-NAMED_KEYS_MAX = 20
+_NAMED_KEYS_MAX = 20
 """For the database, searching the rows for this many keys costs about as much as listing all keys."""
 _LOOKUPS_MAX = 100
 """How many older rows a sweep looks up in the cluster. Further ones count as unpublished."""
@@ -69,7 +69,7 @@ class Selection:
         new_keys = [key for key in keys if key not in self._rows_by_key]
         if not new_keys or self._has_all_keys or not self.unsettled:
             return
-        lists_all = len(self._rows_by_key) + len(new_keys) > NAMED_KEYS_MAX
+        lists_all = len(self._rows_by_key) + len(new_keys) > _NAMED_KEYS_MAX
         texts = [KEY_START] if lists_all else [key_text(key) for key in new_keys]
         rows = await list_keys(self.topic, texts, self.before)
         found = grouped((row.key, row) for row in reversed(rows))

@@ -50,6 +50,12 @@ class Store(Protocol):
         It leaves the jobs in the database: see KEY_AT_END.
         """
 
+    def marked(self, markers: Collection[float], enqueued_by: float, limit: int) -> Sequence[tuple[str, float]]:
+        """The id and marker of up to `limit` rows that have one of these `key_marker`s, ordered by the marker.
+
+        It must read only those rows. A condition on the topic could make the database choose the primary key.
+        """
+
     def postpone(self, topic: str, check_at: Mapping[Row, float]) -> None:
         """Sets the time of the next check for each row."""
 

@@ -9,6 +9,7 @@ from simpul import Simpul, TaskCall
 from simpul.outbox.rows import key_text
 from simpul.sqlalchemy import Outbox
 from simpul.sqlalchemy.store import SqlStore
+from sqlalchemy.orm import Session
 
 from tests.harness.support import DEADLINE_S, wait_until
 from tests.typescript.package import run
@@ -68,6 +69,14 @@ def test_python_relays_a_row_of_typescript(sp, engine, outbox, typescript) -> No
     with sp.running_workers():
         wait_until(lambda: count_rows(engine) == 0, "an empty outbox")
     assert sp.job("from typescript", "order-7").result(0) == [{"z": "\0é😀", "a": 0.5}, 2]
+
+
+def test_python_commit_first_publishes_a_row_of_typescript_with_its_key(sp, engine, outbox, typescript) -> None:
+    outbox.table.create(engine)
+    typescript("enqueue", "zwölf")
+    with Session(engine) as session, session.begin():
+        outbox.enqueue(session, sp.task("zwölf", name="later")(lambda: None).options(key="ada").call())
+    assert [message.id for message in sp.topic("zwölf").consume(2)] == ["order-7"]
 
 
 def test_typescript_relays_a_row_of_python_without_rounding_its_numbers(sp, engine, outbox, typescript) -> None:
