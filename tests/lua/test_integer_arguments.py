@@ -59,6 +59,7 @@ BOUNDS = {
     "queue/admin/release_reserves.lua": {"skipped": RANK, "skipped + part_max - 1": RANK},
     "queue/dead_letters/dead_groups.lua": {"ARGV.offset + page_max - 1": RANK},
     "queue/delivery/renew_session.lua": {"session_ms": TEXT},
+    "queue/lib/delivery/dead_retention.lua": {"rank": RANK, "math.min(rank + count, expired_count) - 1": RANK},
     "queue/lib/delivery/waiting_consumers.lua": {"session_ms": CONSUMER_SESSION_MS},
     "queue/lib/jobs/claimable.lua": {"offset": RANK, "offset + examined_max - 1": RANK},
     "queue/lib/publishing/store.lua": {"dropped": RANK},

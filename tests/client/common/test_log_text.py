@@ -43,6 +43,7 @@ def test_failure_forges_no_line_in_any_handler(
 ) -> None:
     topic = sp.topic(name())
     topic.publish(1)
+    caplog.set_level(logging.INFO, "simpul")
     logged_failure(Attempt(topic.consume()[0], "worker"), error)
     assert "ERROR forged" in caplog.text
     first, *others = caplog.text.splitlines()
