@@ -28,3 +28,14 @@ async def test_workers_start_if_no_task_concurrency_is_exceeded(sp, name, own, o
     declare_tasks(sp, sp.topic(name(), concurrency=of_topic), own)
     async with workers_of(sp):
         pass
+
+
+def test_workers_start_if_a_stored_limit_keeps_the_task_concurrency(sp, name):
+    topic = sp.topic(name())
+    topic.configure(concurrency=2)
+    declare_tasks(sp, topic, 2)
+    with sp.running_workers():
+        pass
+    topic.configure(concurrency=3)
+    with pytest.raises(ValueError, match="up to 3 of its jobs"), sp.running_workers():
+        pass
