@@ -121,11 +121,11 @@ def test_own_wrapper_above_a_registering_decorator_is_refused(sp, name, outer, i
 
 
 @pytest.mark.parametrize("inner", ["contextmanager", "wraps", "context_decorator"])
-async def test_generator_that_another_decorator_hides_from_locked_causes_one_warning(sp, name, caplog, inner):
+def test_generator_that_another_decorator_hides_from_locked_is_refused(sp, name, caplog, inner):
     module = module_with(sp, name, ("locked", inner), "yield calls.append(1)")
-    for _ in range(2):
+    with pytest.raises(TypeError, match="has a yield"):
         module["function"](1)
-    assert (module["calls"], ["has a yield" in text for text in caplog.messages]) == ([], [True])
+    assert (module["calls"], caplog.messages) == ([], [])
 
 
 def test_locked_function_may_consume_or_return_a_generator(sp, name, caplog):

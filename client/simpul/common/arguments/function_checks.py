@@ -11,6 +11,7 @@ from functools import partial
 from types import AsyncGeneratorType, FrameType, GeneratorType
 from typing import Any, TypeVar
 
+from simpul.common.exceptions.misfit_errors import as_misfit
 from simpul.common.warn_once import warn_once
 
 if sys.version_info >= (3, 14):
@@ -96,13 +97,13 @@ def _is_wrapper(function: Any) -> bool:
 
 
 def finished(function: Callable[..., Any], value: Value) -> Value:
-    """Returns the result of a blocking function. Raises TypeError for a coroutine, because then nothing was done."""
+    """Returns the result of a blocking function. Raises TypeError if its body has not run."""
     if inspect.iscoroutine(value):
         value.close()
         raise TypeError(f"{_name(function)} returned a coroutine, which nobody awaits: use AsyncSimpul")
     # The call has only created the generator of a function with `yield`, as through a decorator.
     if issubclass(type(value), _LAZY_RESULTS) and has_yield(innermost(function)):
-        warn_once(_name(function), _HAS_YIELD, _name(function))
+        raise as_misfit(TypeError(_HAS_YIELD % _name(function)))
     return value
 
 
