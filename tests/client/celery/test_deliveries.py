@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from unittest.mock import Mock, patch
 
+import pytest
 from msgspec import Raw
 from simpul import Simpul
 from simpul.celery.deliveries import Deliveries, Delivery
@@ -25,14 +26,16 @@ def test_messages_of_separate_fetches_share_one_ack_request(sp: Simpul, name: Ca
     ] * 2
 
 
-def test_delivery_is_extended_after_each_third_of_its_visibility() -> None:
-    deliveries, message = Deliveries(30), Mock()
+@pytest.mark.parametrize(("visibility_s", "interval_s"), [(6, 2), (3600, 10)])
+def test_delivery_is_extended_after_a_third_of_its_visibility_or_10_s(visibility_s: int, interval_s: int) -> None:
+    """A longer pause would let the connection expire, and a new one needs DNS."""
+    deliveries, message = Deliveries(visibility_s), Mock()
     with patch("simpul.celery.deliveries.time") as clock, patch.object(deliveries, "_start"):
         clock.monotonic.return_value = 0
-        assert deliveries._extension_in_s() == 10
+        assert deliveries._extension_in_s() == interval_s
         deliveries.hold("tag", Delivery(Mock(), message))
         for _ in range(4):
-            assert deliveries._extension_in_s() == 10
-            clock.monotonic.return_value += 10
+            assert deliveries._extension_in_s() == interval_s
+            clock.monotonic.return_value += interval_s
             assert deliveries._extend()
-    assert [call.args for call in message.extend.call_args_list] == [(30,)] * 4
+    assert [call.args for call in message.extend.call_args_list] == [(visibility_s,)] * 4
