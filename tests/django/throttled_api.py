@@ -31,8 +31,8 @@ def throttled_api(
 ) -> Iterator[ThrottledApi]:
     folder.mkdir(exist_ok=True)
     create_project(folder, f"{REST_FRAMEWORK}REST_FRAMEWORK['DEFAULT_THROTTLE_RATES'] |= {rates!r}\n")
-    assert "timeout=1," in THROTTLES
-    (folder / "shop/throttles.py").write_text(THROTTLES.replace("timeout=1,", f"timeout={timeout_s},"))
+    timeout = f"import simpul.cache.fail_open\nsimpul.cache.fail_open.TIMEOUT_S = {timeout_s}\n"
+    (folder / "shop/throttles.py").write_text(timeout + THROTTLES)
     (folder / "main.py").write_text(Path(__file__).with_name("throttled_api_main.py").read_text())
     command = [sys.executable, "main.py"]
     with line_program(command, folder, DJANGO_SETTINGS_MODULE="shop.settings", **variables) as program:

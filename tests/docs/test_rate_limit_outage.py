@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
+from simpul.cache.fail_open import TIMEOUT_S
 
 from simpul_server.access.credential import Credential
 from tests.django.throttled_api import throttled_api
@@ -27,7 +28,7 @@ from tests.typescript import package
 
 pytestmark = pytest.mark.slow
 
-WARNING = "Serving without a rate limit"
+WARNING = "Rate limits with fail"
 PYTHON_MAIN = """
 import json, sys
 for line in sys.stdin:
@@ -36,6 +37,10 @@ for line in sys.stdin:
     except Exception as error:
         outcome = getattr(error, "code", type(error).__name__)
     print(json.dumps(outcome), flush=True)
+"""
+TYPESCRIPT_IMPORTS = """
+import failOpen from "./node_modules/simpul/dist/cache/fail-open.js";
+import { Simpul } from "./node_modules/simpul/dist/index.js";
 """
 TYPESCRIPT_MAIN = """
 import { createInterface } from "node:readline";
@@ -55,7 +60,7 @@ class Limit(NamedTuple):
     limit: float = 2
     per_s: float = 3600
     cost: float = 1
-    timeout_s: float = 1
+    timeout_s: float = TIMEOUT_S
 
 
 class Service(NamedTuple):
@@ -67,16 +72,15 @@ class Service(NamedTuple):
         wait_until(lambda: self.serve(user) == "refused", f"a refusal of {user}")
 
     def assert_lifts_limit(self, user: str) -> None:
-        earlier_warnings = self.log.read_text().count(WARNING)
         assert [self.serve(user) for _ in range(3)] == ["allowed"] * 3
-        assert self.log.read_text().count(WARNING) == earlier_warnings + 3
+        assert WARNING in self.log.read_text()
 
 
 Recipe = Callable[..., AbstractContextManager[Service]]
 
 
 def recipe_of(page_name: str, last_statement: str, replacements: dict[str, str]) -> str:
-    (text,) = (block.text for block in page(page_name).blocks if WARNING in block.text)
+    (text,) = (block.text for block in page(page_name).blocks if last_statement in block.text)
     for old, new in {last_statement: "", **replacements}.items():
         assert text.count(old) == 1, old
         text = text.replace(old, new)
@@ -87,7 +91,7 @@ def recipe_of(page_name: str, last_statement: str, replacements: dict[str, str])
 def python(folder: Path, limit: Limit, **variables: str) -> Iterator[Service]:
     replacements = {
         "limit=100, per=60": f"limit={limit.limit}, per={limit.per_s}, cost={limit.cost}",
-        "timeout=1,": f"timeout={limit.timeout_s},",
+        "sp = Simpul()": f"from simpul.cache import fail_open\nfail_open.TIMEOUT_S = {limit.timeout_s}\nsp = Simpul()",
     }
     recipe = recipe_of("docs/guide/rate-limits.md", 'print(is_allowed("ada"))', replacements)
     with line_program([sys.executable, "-c", recipe + PYTHON_MAIN], folder, **variables) as program:
@@ -98,7 +102,7 @@ def python(folder: Path, limit: Limit, **variables: str) -> Iterator[Service]:
 def typescript(folder: Path, limit: Limit, **variables: str) -> Iterator[Service]:
     replacements = {
         "limit: 100, perMs: 60_000": f"limit: {limit.limit}, perMs: {limit.per_s * 1000}, cost: {limit.cost}",
-        "timeoutMs: 1000": f"timeoutMs: {limit.timeout_s * 1000}",
+        'import { Simpul } from "simpul";': TYPESCRIPT_IMPORTS + f"failOpen.TIMEOUT_MS = {limit.timeout_s * 1000};",
     }
     recipe = recipe_of("docs/guide/typescript.md", 'console.log(await isAllowed("bob"));', replacements)
     (folder / "main.ts").write_text(recipe + TYPESCRIPT_MAIN)
@@ -216,14 +220,11 @@ def test_outage_lifts_the_limit_until_it_ends(
     "status",
     ["502 Bad Gateway", "503 Service Unavailable", "200 Maintenance", "404 Not Found", "429 Too Many Requests"],
 )
-def test_error_page_of_a_proxy_lifts_the_limit_and_later_calls_are_not_retried(
-    recipe: Recipe, status: str, tmp_path: Path
-) -> None:
+def test_error_page_of_a_proxy_lifts_the_limit(recipe: Recipe, status: str, tmp_path: Path) -> None:
     error_page = response(f"<html><h1>{status}</h1></html>".encode(), "Content-Type: text/html", status=status)
     with ScriptedServer(lambda _: error_page) as proxy, recipe(tmp_path, Limit(), SIMPUL_URL=proxy.url) as service:
         assert service.serve("first") == "allowed"
         service.assert_lifts_limit("later-user")
-        assert sum(b"later-user" in request.body for request in proxy.requests) <= 3
 
 
 @pytest.mark.release

@@ -8,11 +8,14 @@ from __future__ import annotations
 import hashlib
 import weakref
 from functools import partial
+from typing import TypeVar
 
 import msgspec
 
 from simpul import api_types
 
+UNCOUNTED = '{"uncounted":true}'
+"""The receipt of a call that has passed during an outage."""
 _admissions: dict[int, tuple[int, bytes, weakref.ref[WithReceipt]]] = {}
 """By the `id` of a live verdict: the time of its admission, its request, and a reference that removes this entry.
 
@@ -35,6 +38,14 @@ class WithReceipt:
     def receipt(self, value: str | None) -> None:
         # For a subclass that has its own field of this name.
         vars(self)["receipt"] = value
+
+    @property
+    def uncounted(self) -> bool:
+        """Whether `fail_open` has let the call pass during an outage. `remaining` is then that of an unused limit."""
+        return self.receipt == UNCOUNTED
+
+
+Verdict = TypeVar("Verdict", bound=WithReceipt)
 
 
 class _Limit(msgspec.Struct):
@@ -64,8 +75,15 @@ def attach_receipt(verdict: WithReceipt, request_body: bytes, admitted_ms: int |
     _admissions[id(verdict)] = admitted_ms or 0, request_body, reference
 
 
+def mark_uncounted(verdict: Verdict) -> Verdict:
+    vars(verdict)["receipt"] = UNCOUNTED  # verdicts are frozen
+    return verdict
+
+
 def corrections(receipt: str | None, cost: int, name: str | None) -> list[api_types.CorrectRateLimitRequest]:
     """One request for each of the limits with this name."""
+    if receipt == UNCOUNTED:
+        return []
     parsed = _parse(receipt)
     return [
         api_types.CorrectRateLimitRequest(

@@ -30,9 +30,10 @@ class Site:
 def limited_site(folder: Path, timeout_ms: int = 60_000, **variables: str) -> Iterator[Site]:
     """It allows two requests an hour. Only with a long timeout does it count exactly on a busy machine."""
     source = EXAMPLE
+    options = "limiter.cacheContext.failOpenRateLimits.form.options"
     replacements = {
         "limit: 100, perMs: 60_000": "limit: 2, perMs: 3_600_000",
-        "timeoutMs: 1000": f"timeoutMs: {timeout_ms}",
+        "new Simpul();": f"new Simpul();\n{options}.timeoutMs = {timeout_ms};",
     }
     for old, new in replacements.items():
         assert source.count(old) == 1, old

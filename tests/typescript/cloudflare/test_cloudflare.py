@@ -128,7 +128,7 @@ def test_example_of_the_guide_serves_requests_unless_a_proxy_denies_access(statu
     ):
         is_outage = status != "403 Forbidden"
         assert site.visit("ada").status == (200 if is_outage else 500)
-        assert ("Serving without a rate limit" in site.worker.log.read_text()) == is_outage
+        assert ("let all calls pass" in site.worker.log.read_text()) == is_outage
 
 
 def test_lock_of_the_guide_is_released_after_its_visitor_has_disconnected(node: NodeProcess, tmp_path: Path) -> None:

@@ -72,7 +72,7 @@ def test_outage_throws_no_answer_and_does_not_claim_that_nothing_was_sent(tmp_pa
 def test_example_of_the_guide_serves_requests_during_an_outage(tmp_path: Path) -> None:
     with limited_site(tmp_path, timeout_ms=1000, SIMPUL_URL=f"http://127.0.0.1:{free_port()}") as site:
         assert [site.visit("ada").status for _ in range(3)] == [200] * 3
-        assert site.worker.log.read_text().count("Serving without a rate limit") == 3
+        assert "let all calls pass" in site.worker.log.read_text()
 
 
 def test_example_of_the_guide_fails_with_a_wrong_api_key(node: NodeProcess, tmp_path: Path) -> None:

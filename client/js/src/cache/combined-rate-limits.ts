@@ -39,9 +39,13 @@ export const RATE_LIMITS: CombinedForm<RateLimitFields, Verdict<number>> = {
   resultsOf,
 };
 
-function looksValid({ key, limit, per_ms, cost = 1 }: RateLimitFields): boolean {
+function looksValid(fields: RateLimitFields): boolean {
+  return typeof fields.key === "string" && isInRange(fields);
+}
+
+export function isInRange({ limit, per_ms, cost = 1 }: Omit<RateLimitFields, "key">): boolean {
   const isCostValid = Number.isInteger(cost) && cost >= 0 && cost <= limit;
-  return isCostValid && typeof key === "string" && limit <= RATE_MAX && per_ms <= PER_MS_MAX;
+  return isCostValid && limit <= RATE_MAX && per_ms <= PER_MS_MAX;
 }
 
 function resultsOf({ admitted_ms, verdicts }: Decided, items: string[], requestId: string) {

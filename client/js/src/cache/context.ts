@@ -4,6 +4,7 @@ import { CallsInFlight } from "../common/in-flight";
 import type { Transport } from "../transport/transport";
 import { CombinedCalls } from "./combined-calls";
 import { RATE_LIMITS, type RateLimitFields } from "./combined-rate-limits";
+import { FailOpen } from "./fail-open";
 import { Filler } from "./filling";
 import type { LocalCache } from "./local-cache";
 import type { Verdict } from "./rate-receipt";
@@ -17,6 +18,9 @@ export class CacheContext {
   readonly writer: CacheWriter;
   readonly filler: Filler;
   readonly rateLimits: CombinedCalls<RateLimitFields, Verdict<number>>;
+  readonly failOpen: FailOpen;
+  /** Those with `failOpen` have a shorter timeout, so they share no request with others. */
+  readonly failOpenRateLimits: CombinedCalls<RateLimitFields, Verdict<number>>;
   private readonly tracked: CallsInFlight;
 
   constructor(
@@ -28,6 +32,9 @@ export class CacheContext {
     this.writer = new CacheWriter(transport, local, this.sharedReads);
     this.filler = new Filler(transport, this.reader, this.writer);
     this.rateLimits = new CombinedCalls(transport, RATE_LIMITS);
+    this.failOpen = new FailOpen(transport);
+    const options = { ...RATE_LIMITS.options, ...this.failOpen.options };
+    this.failOpenRateLimits = new CombinedCalls(transport, { ...RATE_LIMITS, options });
     this.tracked = new CallsInFlight(transport.timeoutMs);
   }
 

@@ -6,6 +6,9 @@
 
 import { createHash } from "node:crypto";
 
+/** The receipt of a call that has passed during an outage. */
+const UNCOUNTED = '{"uncounted":true}';
+
 interface Limit {
   per_ms: number;
   cost?: number | undefined;
@@ -39,8 +42,15 @@ export function verdictOf<Remaining>(response: VerdictResponse<Remaining>, reque
   const { allowed, remaining, retry_after_ms, admitted_ms = 0 } = response;
   const verdict = { allowed, remaining, retryAfterMs: retry_after_ms };
   if (!allowed) return verdict;
-  // The receipt contains the key, and programs compare verdicts and send them to their users. So it is not enumerable.
-  const receipt = `{"admitted_ms":${admitted_ms},"request":${request}}`;
+  return withReceipt(verdict, `{"admitted_ms":${admitted_ms},"request":${request}}`);
+}
+
+export function uncountedVerdict<Remaining>(remaining: Remaining): Verdict<Remaining> & { uncounted: true } {
+  return withReceipt({ allowed: true, remaining, retryAfterMs: 0, uncounted: true }, UNCOUNTED);
+}
+
+/** The receipt contains the key, and programs compare verdicts and send them to their users. So it is not enumerable. */
+function withReceipt<Fields>(verdict: Fields, receipt: string): Fields {
   return Object.defineProperty(verdict, "receipt", { value: receipt, writable: true, configurable: true });
 }
 
@@ -52,6 +62,7 @@ export function receiptOf(given: object | string | undefined): string | undefine
 
 /** One request for each of the limits with this name. */
 export function corrections(receipt: string | undefined, cost: number, name: string | undefined) {
+  if (receipt === UNCOUNTED) return [];
   const parsed = parse(receipt);
   return selectLimits(parsed.request, name).map((limit) => ({
     key: parsed.request.key,

@@ -15,6 +15,7 @@ const MISREADINGS = new Map<string, (value: unknown) => boolean>([
   ["countAttempt", isTextForFalse],
   ["evictable", isTextForFalse],
   ["failFast", isTextForFalse],
+  ["failOpen", isTextForFalse],
   ["returnFailures", isTextForFalse],
   ["shared", isTextForFalse],
   ["strong", isTextForFalse],
