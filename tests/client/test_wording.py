@@ -126,7 +126,7 @@ MISNAMED: list[tuple[Callable[[Any], object], str]] = [
     (lambda sp: sp.topic("a").publish(to="ada"), r"Topic\.publish\(\) has no argument to\. It has data, id, key, "),
     (lambda sp: sp.task(rate_limit="10/s"), r"rate_limit: use topic\(name, rate=\.\.\.\)\."),
     (lambda sp: sp.task(queue="mails"), r"queue: use topic\."),
-    (lambda sp: sp.task(retry_backoff=True), r"retry_backoff: use topic\(name, backoff=\.\.\.\)\."),
+    (lambda sp: sp.task(retry_backoff=True), r"retry_backoff: use backoff\."),
     (lambda sp: sp.running_workers(timeout=5), r"timeout: use stop_timeout\."),
     (lambda sp: sp.run_workers(graceful_timeout=5), r"graceful_timeout: use stop_timeout\."),
     (lambda sp: sp.topic("a").bulk_worker(batch_size=5), r"batch_size: use max\."),

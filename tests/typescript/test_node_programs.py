@@ -19,6 +19,8 @@ SUITES = [
     "large-integers.mjs",
     "caught-steps.mjs",
     "step-endings.mjs",
+    "task-retries.mjs",
+    "fail-open.mjs",
 ]
 
 

@@ -27,6 +27,7 @@ from simpul.queue import schedules, topic_admin
 from simpul.queue.publish_options import JobOptions, checked
 from simpul.queue.publish_span import traced_headers
 from simpul.queue.schedules import Missed
+from simpul.queue.task_retries import task_retries
 from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
 from simpul.queue.topic_settings import TopicSettings
 from simpul.tasks.functions import TaskCall, call_by_name, require_bool
@@ -206,6 +207,9 @@ class Simpul(CacheClient):
         time_zone: str | tzinfo | None = None,
         missed: Missed | None = None,
         coalesce: bool = False,
+        max_deliveries: int | None = None,
+        backoff: Seconds | None = None,
+        backoff_max: Seconds | None = None,
     ) -> Callable[[Callable[Arguments, Result]], Task[Arguments, Result]]: ...
     def task(
         self,
@@ -220,11 +224,15 @@ class Simpul(CacheClient):
         time_zone: str | tzinfo | None = None,
         missed: Missed | None = None,
         coalesce: bool = False,
+        max_deliveries: int | None = None,
+        backoff: Seconds | None = None,
+        backoff_max: Seconds | None = None,
     ) -> Any:
         """Decorates a function that workers run as jobs of `topic`. Several tasks may share a topic.
 
         Jobs name the task by `name`, by default that of the function. Arguments and results travel as JSON, and are
         converted to their annotated types. A job is retried after an error, as the message of `Topic.worker` is.
+        `max_deliveries`, `backoff` and `backoff_max` replace the topic's settings of these names for this task's jobs.
 
         An attempt fails after `time_limit` seconds: a coroutine is cancelled, a child process is killed, and a thread
         is abandoned. A job is kept for `keep` seconds after its end, by default as its topic says; only then does it
@@ -245,6 +253,7 @@ class Simpul(CacheClient):
             keep=keep,
             concurrency=concurrency,
             schedule=schedule,
+            retries=task_retries(max_deliveries, backoff, backoff_max),
         )
         return decorate(topic) if callable(topic) else decorate
 
@@ -383,9 +392,7 @@ class Simpul(CacheClient):
         """
         found, cursor = list[ListedTopic](), None
         while len(found) < max:
-            page = topic_admin.topics(
-                self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body
-            )
+            page = topic_admin.topics(self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body)
             found += page.topics
             if (cursor := page.cursor) is None:
                 break

@@ -9,6 +9,7 @@ from weakref import WeakKeyDictionary
 from simpul.api_types import TOPIC_DEFAULTS
 from simpul.common.warn_once import warn_once
 from simpul.queue.message import Source
+from simpul.queue.task_retries import TaskRetries
 from simpul.queue.topic_settings import FIELDS
 
 _Fields = Mapping[str, Any]
@@ -43,14 +44,21 @@ class TaskSettings:
                 warn_once(
                     subject,
                     "The tasks of %r share its settings, so all get %s, although %r declares %s and %r declares %s. "
-                    "Give one of them a second topic, with another name, or declare the same value for both.",
+                    "%s, or declare the same value for both.",
                     topic.name,
                     _as_argument(setting, in_force),
                     first_task,
                     first_argument,
                     task,
                     argument,
+                    _advice(setting),
                 )
+
+
+def _advice(setting: str) -> str:
+    if FIELDS[setting] in TaskRetries._fields:
+        return f"Pass it to the task, as in task(topic, {setting}=...)"
+    return "Give one of them a second topic, with another name"
 
 
 def _as_argument(setting: str, fields: _Fields) -> str:

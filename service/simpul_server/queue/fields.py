@@ -11,6 +11,7 @@ from simpul_server.limits import (
     DELAY_MS_MAX,
     HEADERS_MAX,
     KEEP_FINISHED_MS_MAX,
+    MAX_DELIVERIES_MAX,
     MESSAGE_TTL_MS_MAX,
     PRIORITY_MAX,
     QUEUE_MOVE_MAX,
@@ -88,6 +89,15 @@ MaxDelayMs = Annotated[
 ]
 Headers = Annotated[
     dict[str, str], Meta(max_length=HEADERS_MAX, description="Headers for the consumer: strings by name.")
+]
+OwnMaxDeliveries = Annotated[
+    int,
+    Meta(
+        ge=1,
+        le=MAX_DELIVERIES_MAX,
+        description="The message's own limit of deliveries, which replaces the topic's `max_deliveries`. It is stored, "
+        "so it also applies to deliveries that time out. A redrive clears it.",
+    ),
 ]
 ConsumeMax = Annotated[int, Meta(ge=1, le=CONSUME_BATCH_MAX, description="Largest number of messages.")]
 WaitMs = Annotated[int, Meta(ge=0, le=CONSUME_WAIT_MS_MAX, description="Milliseconds to wait if there is no message.")]

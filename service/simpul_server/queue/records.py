@@ -12,7 +12,7 @@ from simpul_server.queue.publishing.message import Message
 _ATTRIBUTES = re.compile(rb"(\d+)\t(\d) (\d+) (\d+) (\d+) ")
 _TAB, _NOTES_SEPARATOR = ord("\t"), ord(SEPARATOR)
 """Searching bytes for an integer is faster than for a bytes object."""
-_DELIVERED = re.compile(rb"(\d+)\.(\d+)(?: |\t\d \d+ (\d+) )?([^\0]*)(?:\0[\d.]+)?(?:\0(.*))?", re.DOTALL)
+_DELIVERED = re.compile(rb"(\d+)\.(\d+)(?: |\t\d \d+ (\d+) )?([^\0]*)(?:\0([\d.]+))?(?:\0(.*))?", re.DOTALL)
 
 
 def message_of(record: bytes) -> Message:
@@ -54,6 +54,8 @@ class LastDelivery(NamedTuple):
     """Last error that a consumer reported for the message, at this delivery or an earlier one."""
     time: str
     """Time of the delivery as in its receipt, different for each delivery of a message; empty if there was none."""
+    max_deliveries: int | None = None
+    """The message's own limit, which replaces that of its topic."""
 
     @property
     def at_ms(self) -> int | None:
@@ -65,8 +67,10 @@ def last_delivery(delivered: bytes) -> LastDelivery:
     found = _DELIVERED.fullmatch(delivered)
     if not found:
         return LastDelivery(0, "", "", "")
-    consumer, error = found[4][int(found[3] or 0) :], found[5] or b""
-    return LastDelivery(int(found[1]), consumer.decode(), error.decode(), found[2].decode())
+    consumer, error = found[4][int(found[3] or 0) :], found[6] or b""
+    _, _, limit = (found[5] or b"").partition(b"..")
+    max_deliveries = int(limit) if limit else None
+    return LastDelivery(int(found[1]), consumer.decode(), error.decode(), found[2].decode(), max_deliveries)
 
 
 FinishedState = Literal["done", "cancelled", "expired", "dead"]

@@ -255,7 +255,7 @@ MISTAKES: list[tuple[Callable[[Simpul, Any], object], str]] = [
     (lambda sp, _: sp.task("images")(resize), "has a task resize already"),
     (lambda sp, _: sp.task("images", time_limit=0)(resize), "time_limit: 0 is not above 0"),
     (lambda sp, _: sp.task("images")(asyncio.sleep), "is async: use AsyncSimpul"),
-    (lambda sp, _: sp.task("images", max_retries=3), r"use topic\(name, max_deliveries=\.\.\.\)"),
+    (lambda sp, _: sp.task("images", max_retries=3), r"max_retries: use max_deliveries\."),
     (lambda sp, _: sp.topic("images").worker(print), "cannot have both tasks and a worker"),
     (lambda sp, _: sp.topic("mails").worker(timeout=3), r"timeout: use time_limit\. "),
     (lambda sp, _: sp.enqueue("images", "resize", "a.png"), r"Pass a single argument as \['a\.png'\]"),

@@ -23,6 +23,10 @@ NEW_ARGUMENTS: set[tuple[str, str]] = {
     ("cache.put_with_options", "maker"),
     ("cache.put_with_options", "notes"),
     ("cache.touch", "keeps_tags"),
+    ("queue.extend", "max_deliveries"),
+    ("queue.nack", "backoff_max_ms"),
+    ("queue.nack", "backoff_ms"),
+    ("queue.nack", "max_deliveries"),
     ("queue.subscribe", "is_forced"),
     ("queue.undo_children", "supersedes"),
 }

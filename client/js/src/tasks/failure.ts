@@ -9,6 +9,7 @@ import { wholeMs } from "../common/options";
 import type { WorkerRequests } from "../queue/worker-requests";
 import { takeFailedStepLine } from "./failed-step";
 import type { Message } from "./message";
+import type { TaskRetries } from "./task-retries";
 
 /** The delay after the first failure, unless the topic has a backoff. It doubles up to about an hour. */
 const RETRY_MS = 1_000;
@@ -28,6 +29,7 @@ export async function reportFailure(
   { receipt, attempt }: Message,
   error: unknown,
   timeoutMs: number,
+  retries: TaskRetries | undefined,
 ): Promise<string | undefined> {
   const reason = deadLetterReason(error);
   const stepLine = takeFailedStepLine(error);
@@ -38,7 +40,8 @@ export async function reportFailure(
     await requests.post("/queue/bury", { ...common, reason: validReason(reason) }, { timeoutMs });
     return "dead";
   }
-  return (await requests.post("/queue/nack", { ...common, ...retryFields(error, attempt) }, { timeoutMs })).state;
+  const nack = { ...common, ...retryFields(error, attempt), ...retries };
+  return (await requests.post("/queue/nack", nack, { timeoutMs })).state;
 }
 
 /** Undefined if another attempt may succeed. */

@@ -66,6 +66,7 @@ def find(
         of_steps = {"awaited_signals": signals, "run_ms": run_ms}
         echo(compact({"state": state, "ahead": ahead, **message._asdict(), **of_steps}))
     else:
+        limit = message.max_deliveries
         facts = {
             "state": f"{state}, cancelling" if message.is_cancelling else state,
             "awaits": ("\n" + " " * _LABEL_WIDTH).join(awaited) or None,
@@ -73,7 +74,7 @@ def find(
             "key": message.key,
             "priority": message.priority or None,
             "batch": message.batch,
-            "attempts": message.attempts,
+            "attempts": f"{message.attempts} of {limit}" if limit else message.attempts,
             "worker": message.consumer,
             "started": message.delivered_at and in_utc(message.delivered_at),
             "ended": (ended_at := message.finished_at or message.died_at) and in_utc(ended_at),

@@ -7,7 +7,7 @@ import { Hints } from "./hints.js";
 import { Cancel } from "./cancel.js";
 import { failedStepOf, unstoredFailedStepOf } from "./failed-step.js";
 import { History, UNFINISHED } from "./history.js";
-import { ForSome, RESTART_EFFECT, RedriveSome, describe, failureOf, isMovedLetter, listOf, redrive, sourceOf } from "./messages.js";
+import { ForSome, RESTART_EFFECT, RedriveSome, attemptsOf, describe, failureOf, isMovedLetter, listOf, redrive, sourceOf } from "./messages.js";
 import { Action, Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, preciseDuration, titleOf, useLive } from "./parts.js";
 import { originOf } from "./relatives.js";
 import { Timeline, spanOfJob } from "./timeline.js";
@@ -90,7 +90,7 @@ function Facts({ about, job }) {
     ["Ordering key", key && code(key)],
     ["Priority", priority],
     ["Batch", job.batch && code(job.batch)],
-    ["Attempts", String(job.attempts ?? 0)],
+    ["Attempts", attemptsOf(job)],
     ["Last attempt", job.delivered_ms && moment(job.delivered_ms)],
     ["Worker", job.consumer && code(job.consumer)],
     ["Reason", escaped(failureOf(job).reason)],

@@ -105,6 +105,9 @@ async function readSuspended(about, ids) {
   return [...suspended].slice(0, PER_REQUEST);
 }
 
+/** The attempts so far, with the limit if the message has its own. */
+export const attemptsOf = ({ attempts = 0, max_deliveries }) => (max_deliveries ? `${attempts} of ${max_deliveries}` : String(attempts));
+
 const KICK_LIMIT = "This does not end a job's sleep, a step's backoff, or a wait for a signal or for children.";
 
 /** A kicked job that waits in a step runs up to that step, and is suspended again. So these are counted separately. */
@@ -219,7 +222,7 @@ export function MessageTable({ about, state, label, rows, nowMs, none, onChange,
     hasAny((row) => row.message.key) && ["Ordering key", (row) => html`<${Name}>${row.message.key}<//>`],
     state ? [TIME_TITLES[state] ?? "Published", (row) => timeOf(state, row, nowMs)] : ["State", (row) => stateOf(row, nowMs)],
     hasAny((row) => row.finished_ms) && ["Duration", durationOf, true],
-    hasAny((row) => row.attempts) && ["Attempts", (row) => row.attempts ?? 0, true],
+    hasAny((row) => row.attempts) && ["Attempts", attemptsOf, true],
     hasAny((row) => failureOf(row).error || failureOf(row).reason) && ["Error", (row) => html`<${Failure} ...${failureOf(row)} />`],
     !isResting && [ACTIONS, (row) => html`<div class="actions"><${Cancel} about=${about} id=${row.id} onDone=${onDone} /></div>`],
   ];

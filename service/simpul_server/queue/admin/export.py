@@ -20,7 +20,7 @@ from simpul_server.queue.admin.peek import MessageState
 from simpul_server.queue.admin.saga_header import with_saga_header
 from simpul_server.queue.admin.settings import is_subscription
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.fields import TOPIC_DEFAULT, KeepFinishedMs, Priority
+from simpul_server.queue.fields import TOPIC_DEFAULT, KeepFinishedMs, OwnMaxDeliveries, Priority
 from simpul_server.queue.jobs.wind_down import wind_down_of
 from simpul_server.queue.records import RESULT_DROPPED, FinishedState, Job, last_delivery, message_of, result_of
 from simpul_server.queue.steps.journal import Journal, decode_for_export
@@ -66,6 +66,7 @@ class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=
     keep_finished_ms: KeepFinishedMs | None = None
     attempts: Annotated[int, Meta(ge=0, le=10**9)] = 0
     """Number of deliveries so far."""
+    max_deliveries: OwnMaxDeliveries | None = None
     delivered_ms: MomentMs | None = None
     """Time of the last delivery."""
     consumer: Annotated[str, Meta(max_length=NAME_BYTES_MAX)] = ""
@@ -259,6 +260,7 @@ def _exported(topic: Topic, part: _StoredPart, stored: Record) -> ExportedMessag
         until_ms=float(stored.score) if state in ("delayed", "dead", "finished") else None,
         keep_finished_ms=job.keep_ms,
         attempts=last.attempts,
+        max_deliveries=last.max_deliveries,
         delivered_ms=last.at_ms,
         consumer=last.consumer,
         error=last.error,

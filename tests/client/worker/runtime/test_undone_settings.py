@@ -33,7 +33,7 @@ def test_tasks_that_disagree_on_a_setting_warn_once_with_both_values(sp, caplog,
     (warning,) = caplog.messages
     assert f"'mail' declares {setting}=4 and 'charge' declares {setting}=1" in warning
     assert f"all get {setting}=4" in warning
-    assert "second topic" in warning
+    assert f"task(topic, {setting}=...)" in warning
     assert careful.status().settings[setting] == 4
 
 
@@ -58,7 +58,7 @@ def test_task_that_is_defined_again_without_its_setting_no_longer_conflicts(sp, 
 
 def test_advice_for_a_setting_in_the_decorator_names_a_second_topic(sp):
     with pytest.raises(TypeError, match="second topic"):
-        sp.task("shop", max_deliveries=1)
+        sp.task("shop", rate=1)
 
 
 def in_group(sp, task):
