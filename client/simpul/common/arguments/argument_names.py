@@ -49,6 +49,7 @@ _ALIASES = {
     "tls": ("ssl", "ssl_context", "verify", "ca", "cafile"),
 }
 """Names that other libraries have for an argument."""
+_TASK_RETRIES = ("max_deliveries", "backoff", "backoff_max")
 _THREADS = ("threads", "workers", "max_workers")
 ARGUMENTS_OF: dict[str, Collection[str]] = {
     "worker({}=...)": (),
@@ -102,7 +103,10 @@ def meant_by(name: str, known: Collection[str], related_calls: Collection[str] =
     advice = here or elsewhere[:1] or get_close_matches(bare, known, 1)
     if advice == ["ids"]:
         note = " (a list)"
-    if advice and advice[0].startswith("topic("):
+    of_task = next((candidate for candidate in meant if candidate in _TASK_RETRIES), None)
+    if advice and advice[0].startswith("topic(") and of_task:
+        note += f". For one task, use task(topic, {of_task}=...)"
+    elif advice and advice[0].startswith("topic("):
         note += ". That applies to all tasks of a topic, so a task that needs its own value needs a second topic"
     return f": use {' or '.join(advice)}{note}" if advice else ""
 

@@ -162,6 +162,11 @@ def test_job_is_not_started_and_uses_no_attempt_if_its_limit_cannot_be_stored(sp
     assert (attempts, found.message.attempts) == ([], 0)
 
 
+def test_retry_option_of_an_enqueue_is_referred_to_the_task(sp):
+    with pytest.raises(TypeError, match=r"use task\(topic, max_deliveries=\.\.\.\)"):
+        sp.task("shop")(failing([])).options(max_retries=3)
+
+
 @pytest.mark.parametrize(
     ("name", "value"),
     [
