@@ -392,7 +392,9 @@ class Simpul(CacheClient):
         """
         found, cursor = list[ListedTopic](), None
         while len(found) < max:
-            page = topic_admin.topics(self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body)
+            page = topic_admin.topics(
+                self._call(topic_admin.list_topics(prefix, sort, max - len(found), cursor)).body
+            )
             found += page.topics
             if (cursor := page.cursor) is None:
                 break
