@@ -275,6 +275,54 @@ for (const [title, race, ending] of [
   });
 }
 
+/** Returns whether the step has won. In the first run it loses, and ends when `decided` is opened. */
+function raceOfQuote(job, { begun, decided, stored }) {
+  const quote = job.step("quote", () => (begun.open(), decided.opened));
+  void quote.then(stored.open);
+  return Promise.race([quote.then(() => true), begun.opened.then(() => timer(5, false))]);
+}
+
+for (const [title, around, between] of [
+  ["inside a limiter", pLimit(1), () => {}],
+  ["that ends before the next call", (work) => work(), ({ decided, stored }) => (decided.open(), stored.opened)],
+]) {
+  for (const [reaction, accept] of Object.entries({
+    "begins another step": (job, work) => job.step("accept", work).then(() => "accepted"),
+    returns: () => "accepted",
+  })) {
+    test(`a step ${title} keeps its lost race if the other branch ${reaction}`, async (t) => {
+      shorten(t, "steps/run", "BRIEF_WAIT_MS", 1);
+      const [{ ledger, effect }, gates] = [shop(), { begun: gate(), decided: gate(), stored: gate() }];
+      const { job } = await durable(t, async (job) => {
+        const decide = async () => {
+          if (await raceOfQuote(job, gates)) return accept(job, effect("accept"));
+          if (ledger.length === 0) await between(gates);
+          await timer(1);
+          await job.step("decline", effect("decline"));
+          gates.decided.open();
+        };
+        return (await around(decide)) ?? suspend(job).then(() => "declined");
+      });
+      assert.deepEqual([await job.result(), ledger], ["declined", ["decline"]]);
+    });
+  }
+}
+
+test("a deploy that replaces the call after a race of steps keeps the winner, and delays one replay", async (t) => {
+  shorten(t, "steps/run", "BRIEF_WAIT_MS", 1);
+  shorten(t, "steps/lost-races", "REPLAY_MARGIN_MS", 50);
+  const decided = gate();
+  const { job, events } = await durable(t, async (job) => {
+    events.push(await Promise.race([job.step("b", () => decided.opened), job.step("a", () => "a")]));
+    await timer(1);
+    if (job.attempt === 1) await job.step("old", () => decided.open("b")).then(() => assert.fail());
+    await job.step("new", () => shorten(t, "steps/lost-races", "REPLAY_MARGIN_MS", 10 * HANG_MS));
+    await suspend(job);
+  });
+  await job.result();
+  assert.deepEqual(new Set(events), new Set(["a"]));
+});
+
 test("steps that overlap without a race get no further entries", async (t) => {
   const last = gate();
   const { job, steps } = await durable(t, ({ step }) => {

@@ -69,6 +69,7 @@ for (const [title, awaited] of Object.entries({
   directly: (call) => call,
   "in Promise.all": (call) => Promise.all([call.then(String)]),
   "in Promise.race": (call) => Promise.race([call, NEVER]),
+  "beside another listener": (call) => (call.catch(() => {}), call),
 })) {
   test(`a backoff enters no catch of a function that awaits its step ${title}`, async (t) => {
     const limit = pLimit(1);
@@ -172,6 +173,21 @@ for (const [title, refused, reason = /was not enqueued/] of [
     });
   }
 }
+
+test("a job that passes a Date to its first cleanup after a charge waits without an attempt", async (t) => {
+  shorten(t, "steps/misfits", "MISFIT_DELAY_MS", 1);
+  let paidAt = new Date();
+  const run = async ({ onFailure, step }) => {
+    await step("charge", () => events.push("charge"));
+    await onFailure("refund", tasks.call("refund", [paidAt]));
+    await step("ship", giveUp);
+  };
+  const { tasks, events, worker } = await durable(t, run, { refund: () => events.push("refund") });
+  for (const _ of range(2)) assert.equal((await once(worker, "failed"))[0].attempt, 1);
+  paidAt = paidAt.toISOString();
+  await until(() => events.length === 2);
+  assert.deepEqual(events, ["charge", "refund"]);
+});
 
 test("a saga may catch IdTaken, and its own later failure still runs its cleanups", async (t) => {
   const run = async ({ onFailure, step }) => {

@@ -8,6 +8,7 @@ import { createHash } from "node:crypto";
 import type { Scope } from "../common/scope";
 import type { ErrorCopy } from "./error-copies";
 import type { Journal, StoredStep } from "./journal";
+import type { Overtaking } from "./step-notes";
 
 /** A longer name leaves no room for the suffix, so its hash stands in its place. All clients derive it in this way. */
 const STEP_NAME_BYTES_MAX = 480;
@@ -22,11 +23,7 @@ export interface Endings {
     after?: string;
     error: ErrorCopy;
   };
-  overtaken: {
-    next: string;
-    /** How long the run had lasted by then. */
-    run_ms: number;
-  };
+  overtaken: Overtaking;
 }
 
 export type Entry<Kind extends keyof Endings> = StoredStep & { result: Endings[Kind] };

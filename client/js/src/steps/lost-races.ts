@@ -1,14 +1,19 @@
 /**
  * Keeps the winner of a race between a step and something that is not stored, such as a plain timer.
  *
- * A replayed step returns at once, and would win. So if the job's function goes on to a new call and has stopped
- * awaiting a running step, an entry records that. In a replay, that step waits until the function makes the call again.
+ * A replayed step returns at once, and would win. So an entry records that the step was overtaken by the job's next
+ * call, and in a replay the step waits until the job makes that call again.
+ *
+ * The entry is stored at once if the job's function has provably stopped awaiting the step. Otherwise the step is only
+ * a suspect, because a delay in each replay would harm jobs without a race. It gets its entry when a replay goes on
+ * without that call, and the job then runs again before it does any work.
  */
 
 import { now, waitAtMost } from "../common/clock";
 import type { Scope } from "../common/scope";
 import { isAwaitedByJob } from "./awaiters";
 import type { EndingEntries } from "./endings";
+import { isConcluded, type Journal } from "./journal";
 import type { Run } from "./run";
 import type { StepCall } from "./step-calls";
 
@@ -17,53 +22,107 @@ const SUSPECTS_MAX = 16;
 /** A step waits this much longer than the earlier run had lasted. After that, a deploy has removed the race. */
 export const REPLAY_MARGIN_MS = 5_000;
 
+/** The steps that a call may have overtaken. */
+export interface Suspects {
+  running: StepCall[];
+  returned: Scope[];
+}
+
 export class LostRaces {
+  /** The steps that have run and returned since the last call. */
+  private returned: Scope[] = [];
+  /** The suspects of earlier runs that have returned in this one, each with the call that has yet to follow. */
+  private readonly unconfirmed = new Map<string, string>();
+  private graceEndsAt: number | undefined;
   private heldCount = 0;
 
   constructor(
     private readonly run: Run,
+    private readonly journal: Journal,
     private readonly entries: EndingEntries,
   ) {}
 
-  /** Returns the running steps that this call may have overtaken. If a stored outcome has led to it, there are none. */
-  onCall(caller: Scope): StepCall[] {
-    if (this.heldCount > 0) caller.changed.notify();
-    const suspects: StepCall[] = [];
-    if (this.run.order.isResuming) return suspects;
-    let checksLeft = SUSPECTS_MAX;
-    for (const call of this.run.stepCalls.pending) {
-      const { scope } = call;
-      if (scope?.kind !== "step" || scope.parent!.step !== caller.step) continue;
-      if (call.isObserved) suspects.push(call);
-      if (--checksLeft === 0) break;
-    }
-    return suspects;
+  /** Whether this replay has yet to show that it is on the earlier run's branch. */
+  get expectsCalls(): boolean {
+    return this.unconfirmed.size > 0;
   }
 
-  async storeBefore(next: Scope, suspects: StepCall[]): Promise<void> {
-    const { run, entries } = this;
-    const checking = Promise.all(suspects.map((call) => call.isAwaitedByJob()));
-    if (!(await isAwaitedByJob())) return;
-    const areAwaited = await checking;
-    for (const [index, call] of suspects.entries()) {
-      const { name, isClosed } = call.scope!;
-      if (areAwaited[index] || isClosed || entries.has("overtaken", name)) continue;
-      entries.store(next, "overtaken", name, { next: next.name, run_ms: Math.ceil(run.elapsedMs) });
+  onReturn(step: Scope, isReplayed: boolean): void {
+    if (!isReplayed && this.returned.length < SUSPECTS_MAX) this.returned.push(step);
+    const { name } = step;
+    const next = this.journal.notes.suspects.get(name.toWellFormed())?.next;
+    if (next === undefined || this.entries.wasCalledAfter(next, 0) || this.entries.has("overtaken", name)) return;
+    this.unconfirmed.set(name, next);
+  }
+
+  /** Undefined if the call has overtaken no step, as when a stored outcome has led to it. */
+  onCall(name: string, caller: Scope): Suspects | undefined {
+    if (this.heldCount > 0 || this.expectsCalls) caller.changed.notify();
+    for (const [step, next] of this.unconfirmed) if (next === name.toWellFormed()) this.unconfirmed.delete(step);
+    const sinceLastCall = this.returned;
+    this.returned = [];
+    if (this.run.order.isResuming) return undefined;
+    const isBeside = (step: Scope) => step.parent!.step === caller.step;
+    const running: StepCall[] = [];
+    let checksLeft = SUSPECTS_MAX;
+    for (const call of this.run.stepCalls.pending) {
+      if (call.scope?.kind !== "step" || !isBeside(call.scope)) continue;
+      if (call.isObserved) running.push(call);
+      if (--checksLeft === 0) break;
     }
+    const returned = sinceLastCall.filter(isBeside);
+    return running.length + returned.length > 0 ? { running, returned } : undefined;
+  }
+
+  async storeBefore(next: Scope, { running, returned }: Suspects): Promise<void> {
+    const { run, journal, entries } = this;
+    const overtaking = { next: next.name.toWellFormed(), run_ms: Math.ceil(run.elapsedMs) };
+    for (const { name } of returned) journal.notes.addSuspect(name, overtaking);
+    if (running.length === 0) return;
+    const checking = Promise.all(running.map((call) => call.isAwaitedByJob()));
+    const isNextAwaited = await isAwaitedByJob();
+    const areAwaited = await checking;
+    for (const [index, call] of running.entries()) {
+      const { name, isClosed } = call.scope!;
+      if (areAwaited[index] || entries.has("overtaken", name)) continue;
+      if (isNextAwaited && !isClosed) entries.store(next, "overtaken", name, overtaking);
+      else if (isClosed) journal.notes.addSuspect(name, overtaking);
+      else journal.notes.addRunningSuspect(name, overtaking);
+    }
+  }
+
+  /** For a call without a stored outcome, or a function that has returned. Requeues the job if it has left its branch. */
+  async checkBranch(scope: Scope): Promise<void> {
+    const { run, journal, entries } = this;
+    this.graceEndsAt ??= now() + run.briefWaitMs;
+    const isOver = () => !this.expectsCalls || Boolean(run.owner.interruption);
+    await waitAtMost(Math.max(this.graceEndsAt - now(), 0), scope.changed.until(isOver));
+    if (isOver()) return;
+    for (const step of this.unconfirmed.keys()) {
+      if (entries.has("overtaken", step)) continue;
+      entries.store(scope, "overtaken", step, journal.notes.suspects.get(step.toWellFormed())!);
+    }
+    await entries.writing;
+    run.suspend({ postponeMs: 1 });
   }
 
   /** Holds back a step that was overtaken in an earlier run. Undefined for any other. */
   untilOvertaken(step: Scope, callNumber: number): Promise<void> | undefined {
     const ending = this.entries.earlier("overtaken", step.name)?.result;
-    return ending && this.hold(step, callNumber, ending.next, ending.run_ms + REPLAY_MARGIN_MS);
+    if (!ending || this.journal.notes.suspects.get(step.name.toWellFormed()) === null) return undefined;
+    return this.hold(step, callNumber, ending.next, ending.run_ms + REPLAY_MARGIN_MS);
   }
 
   private async hold(step: Scope, callNumber: number, next: string, waitMs: number): Promise<void> {
     const isNeedless = () => Boolean(step.phaseOutcome ?? this.run.owner.interruption);
     const isOver = () => isNeedless() || this.entries.wasCalledAfter(next, callNumber);
+    const stored = this.journal.earlierStep(step.name);
+    const release = stored && isConcluded(stored) ? this.run.order.holdFrom(stored.position) : undefined;
     this.heldCount++;
     await waitAtMost(waitMs, step.changed.until(isOver));
     this.heldCount--;
+    release?.();
+    if (!isOver()) this.journal.notes.addSuspect(step.name, null);
     step.startedAt = now();
   }
 }

@@ -16,6 +16,8 @@ const RELEASES_MAX = 20_000;
 
 /** A promise that reports when the program first uses it. Until then, no code can react to its outcome. */
 class ObservedPromise<Result> extends Promise<Result> {
+  /** How many listeners it has. */
+  consumerCount = 0;
   #onObserved: (() => void) | undefined;
 
   static override get [Symbol.species](): PromiseConstructor {
@@ -30,6 +32,7 @@ class ObservedPromise<Result> extends Promise<Result> {
     onFulfilled?: ((value: Result) => Fulfilled | PromiseLike<Fulfilled>) | null,
     onRejected?: ((reason: unknown) => Rejected | PromiseLike<Rejected>) | null,
   ): Promise<Fulfilled | Rejected> {
+    this.consumerCount++;
     this.#onObserved?.();
     this.#onObserved = undefined;
     return super.then(onFulfilled, onRejected);
@@ -56,8 +59,10 @@ export class StepCall {
     return !this.scope || this.scope.isClosed || this.scope.isBlocked;
   }
 
-  isAwaitedByJob(): Promise<boolean | undefined> {
-    return isPromiseAwaitedByJob(this.resolve);
+  /** Undefined if that is unknown, as for a promise with several listeners. */
+  async isAwaitedByJob(): Promise<boolean | undefined> {
+    const isAwaited = await isPromiseAwaitedByJob(this.resolve);
+    return this.promise.consumerCount > 1 ? undefined : isAwaited;
   }
 }
 

@@ -5,7 +5,6 @@
 
 import { after, setImmediate } from "../common/clock";
 import { Condition } from "../common/condition";
-import type { Scope } from "../common/scope";
 import type { BusyLocks } from "./busy-locks";
 
 const POLL_MS = 2;
@@ -20,22 +19,27 @@ interface Outcome {
 
 export class StepOrder {
   returnedCount = 0;
-  /** Whether the code that runs now continues from an outcome. It is known only while other calls are open. */
+  /** Whether the code that runs now continues from an outcome. */
   isResuming = false;
   /** Sorted by position. */
   private readonly waiting: Outcome[] = [];
   private readonly emptied = new Condition();
   private lastReplayed = -1;
+  /** The positions of the stored steps that are held back. */
+  private readonly held = new Set<number>();
 
-  constructor(
-    private readonly root: Scope,
-    private readonly locks: BusyLocks,
-  ) {}
+  constructor(private readonly locks: BusyLocks) {}
 
   /** Calls `resume` after the waiting steps that have an earlier position. */
   add(position: number, resume: () => void, replayedKind?: string): void {
     this.waiting.splice(this.indexFor(position), 0, { position, replayedKind, resume });
     if (this.waiting.length === 1) setImmediate(() => this.resumeFirst());
+  }
+
+  /** Keeps the stored steps from this position on from returning. Returns a function that undoes it. */
+  holdFrom(position: number): () => void {
+    this.held.add(position);
+    return () => this.held.delete(position);
   }
 
   /** Resolves when no step is left to return. Undefined if there is none. */
@@ -63,15 +67,20 @@ export class StepOrder {
     return this.locks.delayReplay({ onlyReleases: isNext });
   }
 
+  private isHeld({ position, replayedKind }: Outcome): boolean {
+    return replayedKind !== undefined && this.held.size > 0 && position > Math.min(...this.held);
+  }
+
   /** The code after this step may add an earlier one than those that wait. */
   private resumeFirst(): void {
-    if (this.awaitsLocks(this.waiting[0]!)) return void after(POLL_MS, () => this.resumeFirst());
+    const first = this.waiting[0]!;
+    if (this.isHeld(first) || this.awaitsLocks(first)) return void after(POLL_MS, () => this.resumeFirst());
     const { position, replayedKind, resume } = this.waiting.shift()!;
     if (replayedKind !== undefined) this.lastReplayed = position;
     this.returnedCount++;
     this.locks.onOutcome();
     resume();
-    if (this.root.open.size > 1) this.markContinuation();
+    this.markContinuation();
     if (this.waiting.length > 0) setImmediate(() => this.resumeFirst());
     else this.emptied.notify();
   }
