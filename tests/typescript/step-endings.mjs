@@ -70,13 +70,24 @@ for (const [title, awaited] of Object.entries({
   "in Promise.all": (call) => Promise.all([call.then(String)]),
   "in Promise.race": (call) => Promise.race([call, NEVER]),
   "beside another listener": (call) => (call.catch(() => {}), call),
+  "through a promise with two listeners": (call) => {
+    const derived = call.then(String);
+    derived.catch(() => {});
+    return derived;
+  },
+  "through a promise of its own": (call) => new Promise((resolve, reject) => call.then((value) => resolve(value), reject)),
+  "only after a wait": async (call, events) => {
+    const handled = call.catch(() => events.push("refund"));
+    await currentJob().waitFor("go");
+    await handled;
+  },
 })) {
   test(`a backoff enters no catch of a function that awaits its step ${title}`, async (t) => {
     const limit = pLimit(1);
     const { job, events } = await durable(t, async ({ retrying }) => {
       void limit(() => retrying().step("limited", busy)).catch(() => {});
       try {
-        await awaited(retrying().step("ship", busy));
+        await awaited(retrying().step("ship", busy), events);
       } catch {
         events.push("refund");
       }

@@ -2,7 +2,7 @@
  * The promises that a job gets for its steps and cleanups.
  *
  * A call that cannot continue is parked. When the run is over, its promise is rejected, because a limiter that outlives
- * the run may wait for it. The exception is a promise for which only the job's own function waits: that function is
+ * the run may wait for it. The exception is a call that the job's own function has made or awaits: that function is
  * suspended, and must not enter a `catch`.
  */
 
@@ -46,6 +46,8 @@ export class StepCall {
   /** Undefined if the call was not admitted. */
   scope: Scope | undefined;
   isObserved = false;
+  /** Whether the job's function has made this call itself. It is known only for a step that may back off. */
+  isDirect = false;
 
   constructor() {
     this.promise = new ObservedPromise((resolve, reject) => {
@@ -118,6 +120,7 @@ export class StepCalls {
     const { makeError, isSuspended } = this.ending!;
     this.pending.delete(call);
     if (++this.releaseCount > RELEASES_MAX) return;
+    if (isSuspended && call.isDirect) return;
     if ((await call.isAwaitedByJob()) ?? isSuspended) return;
     const error = makeError();
     reportIfUnawaited(error, () => {});
