@@ -8,6 +8,8 @@
 --   generation: generation of its delivery
 --   visibility_ms: minimum remaining time from now, ms
 --   progress?: new progress report of the message, opaque bytes; empty = keep the old one
+--   fingerprint?: hash of the request, empty without a request id. It is listed here to keep its position
+--   keep_ms?: how long the outcome is kept, ms
 --   max_deliveries?: the message's own limit from now on; empty = unchanged
 -- Replies:
 --   OK left_ms is_cancelling?: the message stays invisible for left_ms from now. is_cancelling = 1 if its cancellation was
