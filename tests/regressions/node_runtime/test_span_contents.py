@@ -60,7 +60,7 @@ for (const data of [{ task, user: 7 }, { task, args: [], user: null }, new Todo(
 await sp.call("/queue/publish", { topic: TOPIC, data: { task, user: 7 } });
 await sp.call("/queue/publish", { topic: TOPIC, messages: [{ data: new Todo() }] });
 topic.worker(async (message) => {
-  if (message.task !== message.data.task) process.exitCode = 1;
+  if (message.task !== (process.env.EXPOSES_TASK ? message.data.task : undefined)) process.exitCode = 1;
   delete message.data.user;
   await message.step("book", () => onStarted());
 });
@@ -116,7 +116,7 @@ def errors_of(spans: list[dict], operation: str) -> list[tuple[str, str]]:
 
 
 def test_task_field_of_plain_data_reaches_no_span(javascript):
-    spans = spans_of(javascript, USER_TEXT)
+    spans = spans_of(javascript, USER_TEXT, EXPOSES_TASK="" if has_features_of("0.19.0") else "1")
     assert len(spans) == (6 * 3 if has_features_of("0.16.0") else 6)  # publish, process and step, or only the hook's
     assert [span for span in spans if "blood" in json.dumps(span)] == []
 
