@@ -8,7 +8,7 @@
     delivery     is the job suspended, acked or nacked?
     step_gate    may a new step begin after the worker's time budget?
     failures/    has the job reacted to a step's error, so that every run must get it?
-    misfits      must the job wait for other code? `refusals` names the errors that say so.
+    misfits      must the job wait for other code? `refusals` names such errors, and `refused_steps` stores them.
     streams/     what goes to the job's stream?
 
 For example, `RunningJob.await_signal` goes through these calls:

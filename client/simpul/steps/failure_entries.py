@@ -34,9 +34,9 @@ class StoredFailure(msgspec.Struct, omit_defaults=True):
     """The age of the run at the cancellation. No timer that has caused it is longer."""
 
 
-def entry_name(step: str, number: int) -> str:
+def entry_name(step: str, number: int, kind: str = "failure") -> str:
     is_short = len(step.encode()) <= _NAME_BYTES_BEFORE_SUFFIX
-    return f"{step if is_short else hashlib.sha256(step.encode()).hexdigest()} (failure {number})"
+    return f"{step if is_short else hashlib.sha256(step.encode()).hexdigest()} ({kind} {number})"
 
 
 def is_entry_name(name: str) -> bool:

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, IdTaken, Job, Reject, RunningJob, StepFailed, TaskCall, current_job
+from simpul.steps import refused_steps
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
@@ -15,6 +16,10 @@ from tests.client.worker.steps.ledger import Ledger
 
 pytestmark = pytest.mark.slow
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
+
+
+def start_new_worker() -> None:
+    refused_steps.PROCESS_STARTED_S += 1
 
 
 class Shop:
@@ -45,6 +50,7 @@ class Shop:
 
     def assert_ends_after_fix(self, job: Job[Any]) -> None:
         self.is_fixed = True
+        start_new_worker()
         self.client.advance(10)
         self.client.drain()
         assert (self.ledger, job.status().state) == (["ship"], "done")
@@ -93,6 +99,46 @@ def test_taken_id_makes_a_job_with_a_cleanup_wait_for_the_fix(shop: Shop, place:
     job = shop.sell(place)
     shop.assert_waits(job, "IdTaken")
     shop.assert_ends_after_fix(job)
+
+
+def mail_and_send_receipt(shop: Shop) -> None:
+    shop.ledger.do("mail")
+    shop.send_receipt()
+
+
+def in_plain_step(job: RunningJob, shop: Shop) -> None:
+    job.step("notify", mail_and_send_receipt, shop)
+
+
+def in_step_with_retries(job: RunningJob, shop: Shop) -> None:
+    job.retrying().step("notify", mail_and_send_receipt, shop)
+
+
+def in_nested_step(job: RunningJob, shop: Shop) -> None:
+    job.step("notify", lambda: (shop.ledger.do("mail"), job.step("receipt", shop.send_receipt)))
+
+
+def in_async_step(job: RunningJob, shop: Shop) -> None:
+    asyncio.run(job.astep("notify", asyncio.to_thread, mail_and_send_receipt, shop))
+
+
+def mails_after_waiting(shop: Shop) -> int:
+    for _ in range(2):
+        shop.client.advance(10)
+        shop.client.drain()
+    return shop.ledger.count("mail")
+
+
+@pytest.mark.parametrize("place", [in_plain_step, in_step_with_retries, in_nested_step, in_async_step])
+def test_refused_step_is_called_again_only_by_a_new_worker(shop: Shop, place: Any) -> None:
+    job = shop.sell(place)
+    assert mails_after_waiting(shop) == 1
+    assert "step notify runs again after a deploy or a restart of a worker. IdTaken" in str(job.status().error)
+    start_new_worker()
+    assert mails_after_waiting(shop) == 2
+    shop.client.topic("mails").purge(ids=["order-7"])
+    start_new_worker()
+    assert (mails_after_waiting(shop), job.status().state) == (3, "done")
 
 
 def subscribe(_: RunningJob, shop: Shop) -> None:
