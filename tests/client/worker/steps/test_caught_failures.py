@@ -1,12 +1,14 @@
 """A blocking job that has reacted to the failure of a plain step takes the same branch in every run."""
 
+import asyncio
 import gc
 import threading
 import weakref
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import suppress
 from functools import partial
+from multiprocessing.pool import ThreadPool
 from typing import Any
 
 import pytest
@@ -21,6 +23,7 @@ from tests.harness.support import DEADLINE_S
 
 pytestmark = pytest.mark.slow
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
+DAY_S = 24 * HOUR_S
 Body = Callable[[RunningJob, Ledger], Any]
 
 
@@ -64,6 +67,68 @@ def after_pool(job: RunningJob, ledger: Ledger) -> None:
     with ThreadPoolExecutor(1) as pool:
         if pool.submit(job.step, "ship", ledger.do, "ship", 1).exception():
             job.step("refund", ledger.do, "refund")
+
+
+def submitted_by_handler(job: RunningJob, ledger: Ledger) -> None:
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(int).result()
+        if not has_shipped(job, ledger):
+            pool.submit(job.step, "refund", ledger.do, "refund")
+
+
+def submitted_after_result(job: RunningJob, ledger: Ledger) -> None:
+    with ThreadPoolExecutor(1) as pool:
+        try:
+            pool.submit(job.step, "ship", ledger.do, "ship", 1).result()
+        except ConnectionError:
+            pool.submit(job.step, "refund", ledger.do, "refund").result()
+
+
+def submitted_after_exception(job: RunningJob, ledger: Ledger) -> None:
+    with ThreadPoolExecutor(2) as pool:
+        if pool.submit(job.step, "ship", ledger.do, "ship", 1).exception():
+            pool.submit(job.step, "refund", ledger.do, "refund")
+
+
+def after_unread_future(job: RunningJob, ledger: Ledger) -> None:
+    shipped: list[bool] = []
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(lambda: shipped.append(has_shipped(job, ledger)))
+    if not all(shipped):
+        job.step("refund", ledger.do, "refund")
+
+
+def in_new_thread(job: RunningJob, ledger: Ledger) -> None:
+    if not has_shipped(job, ledger):
+        thread = threading.Thread(target=job.step, args=("refund", ledger.do, "refund"))
+        thread.start()
+        thread.join()
+
+
+def in_other_kind_of_pool(job: RunningJob, ledger: Ledger) -> None:
+    with ThreadPool(1) as pool:
+        if not has_shipped(job, ledger):
+            pool.apply(job.step, ("refund", ledger.do, "refund"))
+
+
+def in_threads_of_event_loop(job: RunningJob, ledger: Ledger) -> None:
+    async def ship() -> None:
+        try:
+            await asyncio.to_thread(job.step, "ship", ledger.do, "ship", 1)
+        except ConnectionError:
+            await asyncio.to_thread(job.step, "refund", ledger.do, "refund")
+
+    asyncio.run(ship())
+
+
+def in_executor_of_event_loop(job: RunningJob, ledger: Ledger) -> None:
+    async def ship() -> None:
+        try:
+            await job.astep("ship", ledger.ado, "ship", 1)
+        except ConnectionError:
+            await asyncio.get_running_loop().run_in_executor(None, job.step, "refund", ledger.do, "refund")
+
+    asyncio.run(ship())
 
 
 def inside_step(job: RunningJob, ledger: Ledger) -> None:
@@ -120,6 +185,26 @@ def test_refunded_order_is_not_shipped_by_a_replay(
     assert (ledger, job.status().state, caplog.messages) == (["refund"], "done", [])
 
 
+@pytest.mark.parametrize(
+    "react",
+    [
+        submitted_by_handler,
+        submitted_after_result,
+        submitted_after_exception,
+        after_unread_future,
+        in_new_thread,
+        in_other_kind_of_pool,
+        in_threads_of_event_loop,
+        in_executor_of_event_loop,
+    ],
+)
+def test_order_that_another_thread_has_refunded_is_not_shipped_by_a_retry(sp: SimpulFixture, react: Body) -> None:
+    ledger = Ledger()
+    job = start(sp, lambda job: (react(job, ledger), ledger.do("close", 1)))
+    sp.drain(retry=True)
+    assert (ledger, job.status().state) == (["refund", "close"], "done")
+
+
 def test_fallback_provider_charges_once_when_a_later_step_uses_an_attempt(sp: SimpulFixture) -> None:
     ledger = Ledger()
 
@@ -163,6 +248,50 @@ def beside_pool_siblings(job: RunningJob, ledger: Ledger) -> None:
     shipping.result()
 
 
+def beside_own_thread(job: RunningJob, ledger: Ledger) -> None:
+    with ThreadPoolExecutor(1) as pool:
+        shipping = pool.submit(without_handler, job, ledger)
+        wait([shipping])
+        job.step(f"label {job.attempt}", int)
+        shipping.result()
+
+
+def before_queued_sibling(job: RunningJob, ledger: Ledger) -> None:
+    is_read = threading.Event()
+    with ThreadPoolExecutor(1) as pool:
+        shipping = pool.submit(without_handler, job, ledger)
+        pool.submit(is_read.wait, DEADLINE_S)
+        pool.submit(job.step, f"label {job.attempt}", int)
+        try:
+            shipping.result()
+        finally:
+            is_read.set()
+
+
+def in_own_thread_beside_pool(job: RunningJob, ledger: Ledger) -> None:
+    has_begun, has_failed = threading.Event(), threading.Event()
+
+    def label(name: str) -> None:
+        has_begun.set()
+        has_failed.wait(DEADLINE_S)
+        job.step(f"{name} {job.attempt}", int)
+
+    with ThreadPoolExecutor(1) as pool:
+        pool.map(label, ["running", "queued"])
+        has_begun.wait(DEADLINE_S)
+        try:
+            without_handler(job, ledger)
+        finally:
+            has_failed.set()
+
+
+def as_fallback_that_asks_for_retries(job: RunningJob, ledger: Ledger) -> None:
+    try:
+        job.step("road", ledger.do, "road", 1)
+    except ConnectionError:
+        job.step("ship", ledger.do, "ship", 4, Retry)
+
+
 def as_fallback(job: RunningJob, ledger: Ledger) -> None:
     try:
         job.step("road", ledger.do, "road", 1)
@@ -176,7 +305,18 @@ def inside_retrying_step(job: RunningJob, ledger: Ledger) -> None:
 
 @pytest.mark.parametrize(
     "ship",
-    [without_handler, called_again, called_again_after_sleeps, beside_pool_siblings, as_fallback, inside_retrying_step],
+    [
+        without_handler,
+        called_again,
+        called_again_after_sleeps,
+        beside_pool_siblings,
+        beside_own_thread,
+        before_queued_sibling,
+        in_own_thread_beside_pool,
+        as_fallback,
+        as_fallback_that_asks_for_retries,
+        inside_retrying_step,
+    ],
 )
 def test_step_to_which_nothing_has_reacted_keeps_its_retries(sp: SimpulFixture, ship: Body) -> None:
     ledger = Ledger()
@@ -229,6 +369,54 @@ def test_job_that_ends_with_a_stored_failure_is_dead_at_once_and_reruns_from_its
     sp.topic("jobs").rerun([job.id], step="ship (failure 1)")
     sp.drain()
     assert (ledger[:2], job.status().state) == (["record", "ship"], "done")
+
+
+def postpone_after_handler(job: RunningJob, ledger: Ledger) -> None:
+    if not has_shipped(job, ledger):
+        job.step("record", ledger.do, "record")
+        raise Retry(DAY_S, count_attempt=False)
+
+
+def pass_days(sp: SimpulFixture, days: int) -> None:
+    for _ in range(days):
+        with suppress(Retry):
+            sp.drain()
+        sp.advance(DAY_S + 1)
+
+
+@pytest.mark.parametrize("is_in_step", [False, True])
+def test_uncounted_retry_after_a_handler_does_not_loop_for_ever(sp: SimpulFixture, *, is_in_step: bool) -> None:
+    ledger = Ledger()
+    body = partial(postpone_after_handler, ledger=ledger)
+    job = start(sp, lambda job: job.step("deliver", body, job) if is_in_step else body(job))
+    pass_days(sp, 7)
+    status = job.status()
+    assert (ledger, status.state) == (["record"], "dead")
+    assert 'Rerun from "ship (failure 1)"' in str(status.error)
+
+
+def test_uncounted_retry_after_a_handler_starts_no_cleanup(sp: SimpulFixture) -> None:
+    ledger = Ledger()
+    sp.task("jobs", name="refund")(lambda: ledger.do("refund"))
+    job = start(sp, lambda job: (job.on_failure("refund", TaskCall("refund")), postpone_after_handler(job, ledger)))
+    pass_days(sp, 6)
+    sp.drain()
+    status = job.status()
+    assert (ledger, status.state, status.attempts) == (["record"], "delayed", 0)
+    assert 'Rerun from "ship (failure 1)"' in str(status.error)
+
+
+@pytest.mark.parametrize(("is_in_step", "delay_s"), [(False, HOUR_S), (True, DAY_S)])
+def test_job_waits_for_its_quota_without_attempts_after_a_fallback(
+    sp: SimpulFixture, *, is_in_step: bool, delay_s: int
+) -> None:
+    ledger = Ledger()
+    ask = partial(ledger.do, "ask", 7, partial(Retry, delay_s, count_attempt=False))
+    job = start(sp, lambda job: (after_handler(job, ledger), job.step("ask", ask) if is_in_step else ask()))
+    for _ in range(8):
+        sp.drain()
+        sp.advance(delay_s + 1)
+    assert (ledger, job.status().state) == (["refund", "ask"], "done")
 
 
 def test_stored_failure_releases_the_cleanups(sp: SimpulFixture) -> None:
