@@ -77,6 +77,20 @@ function Chain.is_unsettled(messages, id)
   return JobRecord.read(messages, active).is_awaited == true, active
 end
 
+-- Returns the ids of the active cleanup and of the messages that wait in the chain of `job_id`.
+function Chain.member_ids(queue, job_id)
+  local chain = Record.chain_field .. job_id
+  local active = redis.call("HGET", queue.messages, chain)
+  if not active then
+    return {}
+  end
+  local ids = active == "" and {} or { active }
+  for _, member in ipairs(redis.call("ZRANGEBYLEX", queue.ordering_queue, Record.ordering_range(chain))) do
+    ids[#ids + 1] = Record.ordering_member_id(member)
+  end
+  return ids
+end
+
 -- Returns the id of the job in whose chain a member of `ordering_queue` waits, or false if the member is not in a chain.
 function Chain.job_id_of(member)
   return string.sub(member, 1, 1) == Record.chain_field and string.sub(Record.ordering_member_key(member), 2)

@@ -67,19 +67,19 @@ def reasons_by_id(unresumable: list[bytes] | None) -> dict[str, str]:
     return dict(zip(texts[::2], texts[1::2], strict=True))
 
 
-def _headers_in(message: Message) -> dict[str, str]:
+def headers_in(message: Message) -> dict[str, str]:
     return _headers_of(message.headers) if message.headers is not None else {}
 
 
 def source_topic_of(record: bytes) -> str | None:
     """The topic that has sent this message here as a dead letter, if one has."""
-    headers = _headers_in(message_of(record))
+    headers = headers_in(message_of(record))
     return headers.get("dead-topic") if "dead-reason" in headers else None
 
 
 def letter_of(claimed: Record) -> Letter:
     message, last = message_of(claimed.record), last_delivery(claimed.delivered)
-    headers = _headers_in(message)
+    headers = headers_in(message)
     cause_headers = {"dead-reason": claimed.reason, "dead-attempts": str(last.attempts), "dead-consumer": last.consumer}
     if last.error:
         cause_headers["dead-error"] = last.error
@@ -114,5 +114,5 @@ def id_after_move(source: Topic, message_id: str, message: Message, last_deliver
     published_ms = round(message.ts * 1000)
     identity = "\0".join((source.name, source.subscription or "", message_id, str(published_ms), last_delivered))
     suffix = "~" + blake2b(identity.encode(), digest_size=6).hexdigest()
-    first = _headers_in(message).get("dead-id", message_id).encode()[: NAME_BYTES_MAX - len(suffix)]
+    first = headers_in(message).get("dead-id", message_id).encode()[: NAME_BYTES_MAX - len(suffix)]
     return first.decode(errors="ignore") + suffix
