@@ -26,7 +26,7 @@ def test_repeat_completes_an_open_batch_and_then_returns_the_same(
     calls = [scan.options(id=f"photo-{photo}" if has_member_ids else None).call(photo) for photo in range(5)]
 
     def fail_second(call: Call, send: Any = sp._call, **options: Any) -> Any:
-        if b'"offset"' in call.body:
+        if b'"offset"' in call.body and b'"dry_run"' not in call.body:
             raise NoAnswer
         return send(call, **options)
 

@@ -47,7 +47,9 @@ function conflictOf(topic: string, { id, existing }: Enqueued): Conflict | undef
   if (!existing) return undefined;
   const { state, task, same_task, same_call } = existing;
   if (isOwnId(topic, id)) return OWN_ID;
-  if (!same_task) return { reason: "other_task", owner: task ? `a job of the task ${task}` : "a plain message" };
+  if (!same_task) {
+    return { reason: "other_task", owner: task ? `a job of the task ${task}` : "a plain message or another task" };
+  }
   if (!same_call && ENDED_WITHOUT_RESULT.includes(state)) {
     return { reason: state, owner: `a job with other arguments, which is ${state}` };
   }

@@ -6,6 +6,7 @@ from typing import Annotated, Any
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.caller import Caller
 from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
@@ -72,6 +73,8 @@ class BatchRequest(msgspec.Struct, forbid_unknown_fields=True):
     offset: Annotated[int, Meta(ge=0, le=TOPIC_LENGTH_MAX)] | UnsetType = UNSET
     """With `id`: how many `messages` the requests before this one had together. Without it: 0."""
     describe_duplicates: bool | UnsetType = UNSET
+    dry_run: bool | UnsetType = UNSET
+    """Stores nothing. The response has only `duplicates` and `existing`, for the ids that the topic has now."""
 
 
 class BatchPublished(msgspec.Struct):
@@ -119,7 +122,7 @@ class BatchPublished(msgspec.Struct):
         ),
     ),
 )
-async def batch(queues: QueueContext, request: BatchRequest) -> BatchPublished:
+async def batch(queues: QueueContext, request: BatchRequest, caller: Caller) -> BatchPublished:
     """Publish members of a batch, and with `then` one more message that is delivered when all of them have ended.
 
     The request is atomic.
@@ -129,6 +132,34 @@ async def batch(queues: QueueContext, request: BatchRequest) -> BatchPublished:
     if request.offset and not request.id:
         raise FieldInvalid(field="offset", reason="needs id")
     check_ids(request.messages)
+    topic = queues.topics.get(request.topic)
+    if request.dry_run:
+        existing = await describe_existing(
+            queues, topic, await _payloads_of_new_positions(queues, request), caller.access
+        )
+        taken = [message for message in existing.values() if message.state != "gone"]
+        return BatchPublished("", [], [message.id for message in taken], 0, None, existing=taken or UNSET)
+    response = await _store(queues, request)
+    if request.describe_duplicates and response.duplicates:
+        payloads = {id: message.data for id, message in zip(response.ids, request.messages, strict=True)}
+        duplicates = {id: payloads[id] for id in response.duplicates}
+        with Changes(are_made=True):
+            response.existing = list((await describe_existing(queues, topic, duplicates, caller.access)).values())
+    return response
+
+
+async def _payloads_of_new_positions(queues: QueueContext, request: BatchRequest) -> dict[str, msgspec.Raw]:
+    """The `data` of the messages with an id, without those that a repeated batch would skip."""
+    repeated = 0
+    if request.id:
+        topic = queues.topics.get(request.topic)
+        found = await queues.scripts.call(FIND_BATCH, topic, name=encode_name("id", request.id))
+        if found.is_ok:
+            repeated = len(request.messages) if found.then_id else max(found.positions - (request.offset or 0), 0)
+    return {message.id: message.data for message in request.messages[repeated:] if message.id}
+
+
+async def _store(queues: QueueContext, request: BatchRequest) -> BatchPublished:
     if request.id:
         try:
             return await _publish_with_id(queues, request, request.id)
@@ -215,13 +246,7 @@ async def _publish(
     if then_id and not is_repeat:
         stored_count += 1
     queues.rates.published(topic, stored_count)
-    response = BatchPublished(reply.name, ids, duplicates, reply.total, then_id, repeated if request.id else UNSET)
-    if request.describe_duplicates and duplicates:
-        payloads = {message_id: message.data for message_id, message in zip(ids, request.messages, strict=True)}
-        with Changes(are_made=True):
-            existing = await describe_existing(queues, topic, {taken: payloads[taken] for taken in duplicates})
-        response.existing = list(existing.values())
-    return response
+    return BatchPublished(reply.name, ids, duplicates, reply.total, then_id, repeated if request.id else UNSET)
 
 
 def _following(request: BatchRequest, name: str) -> list[OutgoingMessage]:

@@ -5,6 +5,8 @@ from typing import Any
 import msgspec
 import pytest
 
+from simpul_server.api.caller import Caller
+from simpul_server.api.scope import Access, Scope
 from simpul_server.limits import PAYLOAD_BYTES_MAX, PEEK_MAX
 from tests.harness.in_process.direct_jobs import HOUR_MS, bury, deliver, drain, send_dead
 from tests.harness.in_process.direct_node import DirectNode
@@ -145,3 +147,15 @@ async def test_only_a_described_duplicate_costs_a_second_call(direct_node: Direc
 
     assert response == {"ok": True, "id": "j", "duplicate": True}
     assert direct_node.scripts.calls == ["queue.publish", "queue.publish"]
+
+
+class PublishingKey(Caller):
+    access = Access("shop", [Scope("queue:publish", "t")])
+
+
+@pytest.mark.parametrize("path", ["/queue/publish", "/queue/batch"])
+async def test_key_that_may_only_publish_does_not_learn_the_existing_task(direct_node: DirectNode, path: str) -> None:
+    await enqueue(direct_node)
+    fields = {"topic": "t", "messages": [{"id": "j", "data": SHIP}], "describe_duplicates": True}
+    (existing,) = (await direct_node.ask(path, PublishingKey(), **fields))["existing"]
+    assert (existing["task"], existing["same_task"]) == (None, False)
