@@ -123,13 +123,22 @@ async def test_concurrent_enqueues_in_one_request_get_their_own_outcomes(sp: Sim
     assert (repeated.is_duplicate, new.is_duplicate, published) == (True, False, (ID, True, False))
 
 
-def test_batch_that_uses_an_id_for_two_tasks_raises_and_is_closed(sp: SimpulFixture, invoice) -> None:
+def test_batch_with_a_taken_id_in_its_last_request_stores_nothing(sp: SimpulFixture, invoice) -> None:
+    sp.topic(TOPIC).publish("a plain message", id=ID)
+    calls = [*map(invoice.call, range(1000)), invoice.options(id=ID).call(7)]
+    with pytest.raises(IdTaken):
+        sp.batch(calls, then=invoice.call(2))
+    status = sp.topic(TOPIC).status()
+    assert (status.ready, status.waiting) == (1, 0)
+
+
+def test_batch_that_uses_an_id_for_two_tasks_stores_nothing(sp: SimpulFixture, invoice) -> None:
     @sp.task(TOPIC)
     def ship() -> None: ...
 
-    with pytest.raises(IdTaken, match="The batch was stored without it"):
+    with pytest.raises(IdTaken, match="task invoice"):
         sp.batch([invoice.options(id=ID).call(7), ship.options(id=ID).call()], then=ship.call())
-    assert sp.drain() == 2
+    assert sp.drain() == 0
 
 
 def test_repeated_batch_with_a_cancelled_member_is_harmless(sp: SimpulFixture, invoice) -> None:
