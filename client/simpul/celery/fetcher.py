@@ -15,7 +15,7 @@ from simpul.blocking import Topic
 from simpul.celery.deliveries import Delivery
 from simpul.celery.outages import PAUSE_S, is_transient
 from simpul.celery.prefetch import Prefetch
-from simpul.errors import SubscriptionUnknown
+from simpul.errors import SubscriptionRequired, SubscriptionUnknown
 from simpul.transport.shared_threads import start_shared_thread
 
 _POLL_S, _POLL_S_IF_TEMPORARY = 2.0, 20.0
@@ -109,7 +109,8 @@ class Fetcher:
                 self._declare_at = 0.0  # it expired while this process was suspended, or Redis has lost it
             except Exception as error:
                 self._set_backlog(False)
-                if not is_transient(error):
+                # A subscription to one queue's topic must not stop the worker's other queues.
+                if not is_transient(error) and not isinstance(error, SubscriptionRequired):
                     self._listener.on_error(self, error)
                     return
                 if not self._is_failing:

@@ -259,3 +259,17 @@ def test_exit_gives_up_with_a_warning_if_acks_get_no_response(url, backlog):
     command = [sys.executable, "-c", script, url, backlog.queue.name]
     output = subprocess.check_output(command, stderr=subprocess.STDOUT, text=True, timeout=START_MOST_S)
     assert "may be delivered again" in output
+
+
+@pytest.mark.parametrize("url", ["simpul"], indirect=True)
+def test_queue_whose_topic_has_a_subscription_is_logged_and_does_not_end_its_reader(url, sp, caplog):
+    """An error would also stop the other queues of a Celery worker."""
+    name = uuid4().hex
+    topic = sp.topic(f"celery:{name}")
+    topic.subscribe("audit")
+    with Connection(url) as connection, connection.SimpleQueue(name) as queue:
+        queue.consumer.consume()
+        wait_until(lambda: "has subscriptions" in caplog.text, "the warning")
+        topic.unsubscribe("audit")
+        queue.put("again")
+        assert queue.get(timeout=DEADLINE_S).payload == "again"
