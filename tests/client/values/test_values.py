@@ -23,6 +23,7 @@ from pydantic import (
     Field,
     HttpUrl,
     PlainSerializer,
+    PrivateAttr,
     SecretStr,
     field_serializer,
     model_validator,
@@ -208,6 +209,30 @@ def test_unusual_local_time_keeps_its_hour_and_offset(value: Any) -> None:
     assert (copy.isoformat(), copy.tzinfo) == (value.isoformat(), ROME)
 
 
+@pytest.mark.parametrize("days", [0, 2], ids=["localized", "not normalized"])
+def test_time_of_pytz_keeps_the_offset_arithmetic_of_pytz(days: int) -> None:
+    rome = pytest.importorskip("pytz").timezone("Europe/Rome")
+    value = rome.localize(EVE_OF_SUMMER_TIME.replace(tzinfo=None)) + timedelta(days=days)
+    copy = round_trip(value, datetime)
+    assert (copy + timedelta(days=1)).isoformat() == (value + timedelta(days=1)).isoformat()
+    if not days:
+        assert rome.normalize(copy + timedelta(days=1)).isoformat() == "2030-03-31T10:00:00+02:00"
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="it needs tzset")
+def test_local_zone_of_dateutil_keeps_daylight_saving_time(monkeypatch: pytest.MonkeyPatch) -> None:
+    from time import tzset
+
+    try:
+        with monkeypatch.context() as patch:
+            patch.setenv("TZ", "Europe/Rome")
+            tzset()
+            copy = round_trip(EVE_OF_SUMMER_TIME.replace(tzinfo=tz.tzlocal()), datetime)
+    finally:
+        tzset()
+    assert (copy + timedelta(days=1)).isoformat() == "2030-03-31T09:00:00+02:00"
+
+
 def test_unset_fields_stay_unset_so_that_a_patch_clears_nothing() -> None:
     patches = [Patch(name="Ada"), Patch(email=None), Patch.model_validate({"age": 3}), Patch(name="Bob")]
     copies = round_trip(patches, list[Patch])
@@ -237,6 +262,32 @@ def test_excluded_field_raises_when_read_also_after_another_trip() -> None:
 def test_excluded_field_with_its_default_or_from_a_validator_is_readable() -> None:
     copy = round_trip(User(name="Ada"), User)
     assert (copy.is_blocked, copy.initial) == (False, "A")
+
+
+class Report(BaseModel):
+    title: str
+    _tenant: str = "public"
+    _colour: Colour | None = None
+    _slug: str = ""
+    _connection: object = PrivateAttr(default_factory=object)
+
+    def model_post_init(self, _: Any) -> None:
+        self._slug = self.title.lower()
+
+
+@pytest.mark.parametrize(("name", "value"), [("_tenant", "acme"), ("_colour", Colour.RED)])
+def test_changed_private_attribute_raises_when_read_also_after_another_trip(name: str, value: Any) -> None:
+    report = Report(title="Sales")
+    setattr(report, name, value)
+    (copy,) = round_trip(round_trip([report], list[Report]), list[Report])
+    with pytest.raises(AttributeError, match=name) as raised:
+        getattr(copy, name)
+    assert is_value_refusal(raised.value)
+
+
+def test_private_attribute_that_the_copy_builds_itself_is_readable() -> None:
+    copy = round_trip(Report(title="Sales"), Report)
+    assert (copy._tenant, copy._slug, type(copy._connection)) == ("public", "sales", object)
 
 
 class PriceInCents(BaseModel):
