@@ -39,6 +39,11 @@ PROGRAMS = {
         sp.get_or_put(TOPIC, make, compute=60)
         assert sp.get(TOPIC, strong=True) == 1
     """,
+    "value for a key that another program recorded as absent": """
+        sp = Simpul(timeout=60)
+        post("put", negative_ttl_ms=600_000)
+        assert (sp.get_or_put(TOPIC, lambda: 1, compute=60), sp.get(TOPIC, strong=True)) == (1, 1)
+    """,
     "early refresh of a value that was put with a token and a version": """
         import time
         read = post("get", fill_ms=60_000)

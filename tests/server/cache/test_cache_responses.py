@@ -57,10 +57,10 @@ async def test_copy_is_served_unless_the_reader_needs_fresher_data(subscribed: D
 
 
 async def test_negative_entry_is_not_found_by_any_read(subscribed: DirectNode) -> None:
-    await subscribed.ask("/cache/put", key="k", negative_ttl_ms=60_000)
+    version = (await subscribed.ask("/cache/put", key="k", negative_ttl_ms=60_000))["version"]
     for _ in range(2):
         assert await get(subscribed, "k") == {**NONE, "absent": True}
-        assert await get(subscribed, "k", fill_ms=5_000) == {**NONE, "absent": True}
+        assert await get(subscribed, "k", fill_ms=5_000) == {**NONE, "absent": True, "absent_version": version}
         (entry,) = (await subscribed.ask("/cache/mget", keys=["k"]))["entries"]
         assert entry == {**NONE, "absent": True}
     assert (await subscribed.refusal("/cache/{key}", key="k")).code == "key_absent"

@@ -93,8 +93,9 @@ def test_absence_of_a_value_is_cached(node: NodeProcess, key: str) -> None:
     token = get(node, key, fill_ms=30_000)["fill_token"]
     done = node.post("/cache/put", {"key": key, "negative_ttl_ms": 60_000, "fill_token": token})
     assert done.json["ok"] is True
+    absence = {"value": None, "found": False, "absent": True, "absent_version": done.json["version"]}
     for _ in range(2):
-        assert get(node, key, fill_ms=30_000) == {"value": None, "found": False, "absent": True}
+        assert get(node, key, fill_ms=30_000) == absence
     put(node, key, 1, if_version=0)
     assert get(node, key)["value"] == 1
 
