@@ -57,7 +57,7 @@ WAYS: dict[str, Callable[[Simpul, Task[..., Any], Any], object]] = {
     "atomic": in_group,
     "schedule": by_schedule,
     "coalesce": coalesced,
-    "pickle": lambda sp, task, value: sp.topic(TOPIC).publish(pickle.loads(pickle.dumps(task.call(value)))),
+    "pickle": lambda sp, task, value: sp.topic(TOPIC).publish(pickle.loads(pickle.dumps(task.call(value)))),  # noqa: S301
     "copy": lambda sp, task, value: sp.topic(TOPIC).publish(copy.copy(task.call(value))),
     "deepcopy": lambda sp, task, value: sp.topic(TOPIC).publish(copy.deepcopy(task.call(value))),
 }
