@@ -72,9 +72,8 @@ async def correct_rate_limit(
     # With or without `admission_id`, it is the same correction.
     correction = msgspec.structs.replace(request, admission_id=UNSET)
     identity = identity_of(CORRECT_RATE_LIMIT.name, correction, request.request_id)
-    admission_outcomes = []
-    if request.admission_id is not UNSET and request.change < 0:
-        admission_outcomes.append(place.partition.outcome + _stored_id(request.admission_id, caller))
+    admission_id = None if request.admission_id is UNSET else _stored_id(request.admission_id, caller)
+    admission_outcomes = [place.partition.outcome + admission_id] if admission_id and request.change < 0 else []
     reply = await caches.scripts.call(
         REFUND_RATE_LIMIT if admission_outcomes else CORRECT_RATE_LIMIT,
         place,
