@@ -9,7 +9,6 @@ from typing import Any, TypedDict, cast
 import msgspec
 
 from simpul.api_types import ConfigureKeysRequest, KeyLimitsChange, KeyLimitsPage, KeyLimitsRequest, LimitedKey
-from simpul.common.arguments.argument_names import meant_by
 from simpul.queue.message import Source
 from simpul.transport.call import Call, Flow, call
 from simpul.transport.request_id import new_request_id
@@ -33,7 +32,7 @@ def change(source: Source, key: str, limits: Mapping[str, Any]) -> Call:
         raise TypeError(f"configure_key: name a limit: {', '.join(NAMES)}")
     for name, value in limits.items():
         if name not in NAMES:
-            raise TypeError(f"{name} is not a limit of a key{meant_by(name, NAMES)}. These are: {', '.join(NAMES)}")
+            raise TypeError(f"{name} is not a limit of a key. These are: {', '.join(NAMES)}")
         if isinstance(value, float) and not math.isfinite(value):  # JSON would make it null, which resets the limit
             raise ValueError(f"{name}: {value} is not an integer. To exempt a key, give it a high limit")
     return _change_all(source, [{"key": key, **limits}], force=None)

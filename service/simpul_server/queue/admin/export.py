@@ -66,7 +66,7 @@ class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=
     keep_finished_ms: KeepFinishedMs | None = None
     attempts: Annotated[int, Meta(ge=0, le=10**9)] = 0
     """Number of deliveries so far."""
-    max_deliveries: OwnMaxDeliveries | None = None
+    max_deliveries: OwnMaxDeliveries | UnsetType = UNSET
     delivered_ms: MomentMs | None = None
     """Time of the last delivery."""
     consumer: Annotated[str, Meta(max_length=NAME_BYTES_MAX)] = ""
@@ -260,7 +260,7 @@ def _exported(topic: Topic, part: _StoredPart, stored: Record) -> ExportedMessag
         until_ms=float(stored.score) if state in ("delayed", "dead", "finished") else None,
         keep_finished_ms=job.keep_ms,
         attempts=last.attempts,
-        max_deliveries=last.max_deliveries,
+        max_deliveries=last.max_deliveries or UNSET,
         delivered_ms=last.at_ms,
         consumer=last.consumer,
         error=last.error,

@@ -38,7 +38,9 @@ class LimitedKey(msgspec.Struct):
 
     key: str
     key_concurrency: int | None
+    """Largest number of messages of this key in flight at one time."""
     key_rate: int | None
+    """Largest number of deliveries of this key in any window of the topic's `per_ms`."""
 
 
 class KeyLimitsPage(msgspec.Struct):
