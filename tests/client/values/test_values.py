@@ -15,6 +15,7 @@ from zoneinfo import ZoneInfo
 import attrs
 import msgspec
 import pytest
+import pytz
 from dateutil import tz
 from pydantic import (
     AfterValidator,
@@ -211,7 +212,7 @@ def test_unusual_local_time_keeps_its_hour_and_offset(value: Any) -> None:
 
 @pytest.mark.parametrize("days", [0, 2], ids=["localized", "not normalized"])
 def test_time_of_pytz_keeps_the_offset_arithmetic_of_pytz(days: int) -> None:
-    rome = pytest.importorskip("pytz").timezone("Europe/Rome")
+    rome = pytz.timezone("Europe/Rome")
     value = rome.localize(EVE_OF_SUMMER_TIME.replace(tzinfo=None)) + timedelta(days=days)
     copy = round_trip(value, datetime)
     assert (copy + timedelta(days=1)).isoformat() == (value + timedelta(days=1)).isoformat()

@@ -70,7 +70,8 @@ def take_census() -> int:
     census = next(_census_numbers)
     queued = list(_queued_futures())  # first, because work moves from a queue to a thread
     running = [_future_of(frame) for frame in sys._current_frames().values()]
-    for work in (*queued, *filter(None, running), *threading.enumerate()):
+    found: list[Future[Any] | threading.Thread] = [*queued, *filter(None, running), *threading.enumerate()]
+    for work in found:
         _first_census.setdefault(work, census)
     return census
 
