@@ -1,11 +1,13 @@
 """The benchmark sends the requests that a program sends through the Python client."""
 
 import json
+import math
 from collections.abc import Mapping
 from pathlib import Path
 
 import pytest
 from simpul import Simpul
+from simpul.transport import handovers
 from simpul.transport.call import Call
 from simpul.transport.wire import Endpoint
 
@@ -42,6 +44,7 @@ def test_bench_requests_have_the_fields_and_the_id_lifetime_of_the_client(
         topic.publish_many([DATA, DATA])
         topic.consume()[0].ack()
         topic.ack_many(topic.consume(2))
+        monkeypatch.setattr(handovers, "latest_at", -math.inf)  # the readers of the benchmark get no lock or delivery
         sp.put("user", DATA)
         sp.get("user")
         sp.get("user", strong=True)

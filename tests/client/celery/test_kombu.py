@@ -265,7 +265,7 @@ def test_exit_gives_up_with_a_warning_if_acks_get_no_response(url, backlog):
 def test_queue_whose_topic_has_a_subscription_is_logged_and_does_not_end_its_reader(url, sp, caplog):
     """An error would also stop the other queues of a Celery worker."""
     name = uuid4().hex
-    topic = sp.topic(f"celery:{name}")
+    topic = sp.topic(f"{url.rpartition('/')[2]}:{name}")
     topic.subscribe("audit")
     with Connection(url) as connection, connection.SimpleQueue(name) as queue:
         queue.consumer.consume()

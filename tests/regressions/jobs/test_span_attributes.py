@@ -65,7 +65,8 @@ def records_of(shop, program):
 def test_field_task_of_a_plain_message_reaches_no_span(shop):
     records = records_of(shop, PLAIN_MESSAGES)
     tasks = [record["task"] for record in records if record["name"] == "job"]
-    assert tasks == ["Book a blood test", "Book an X-ray", "tidy", "greet"]
+    of_plain_messages = [None, None] if has_features_of("0.19.0") else ["Book a blood test", "Book an X-ray"]
+    assert tasks == [*of_plain_messages, "tidy", "greet"]
     spans = [record for record in records if record["name"] != "job"]
     assert "Book" not in json.dumps(spans)
     if has_features_of("0.16.0"):

@@ -84,6 +84,8 @@ def test_an_id_cannot_be_used_for_another_request(
     codes = {field: send(request | {field: value}).get("code") for field, value in single_changes(operation, request)}
     if operation.path == "/lock/force-release":
         del codes["token"]  # a repeat is compared with the decision in the Raft log, which lacks this filter
+    if operation.path == "/queue/batch":
+        del codes["dry_run"]  # it stores nothing, and so reads no outcome
     # Some fields exclude or require others. A node refuses such a request before it looks for an outcome.
     well_formed = {field: code for field, code in codes.items() if code not in ("field_invalid", "field_missing")}
     assert set(well_formed.values()) == {"request_id_reused"}, f"{remedy}. The codes by changed field: {codes}"

@@ -357,7 +357,7 @@ async def test_a_repeated_unsubscribe_leaves_a_subscription_that_was_made_since(
     [
         ("/queue/publish", {"data": 1, "id": "new"}, "topic_full", ("length", 2)),
         ("/queue/settings", {"max_length": 1}, "topic_in_use", ("reason", "max_length is below")),
-        ("/queue/settings", {"key_concurrency": 2}, "topic_in_use", ("reason", "key_concurrency")),
+        ("/queue/settings", {"key_concurrency": 2}, "topic_in_use", ("reason", "raising key_concurrency")),
         ("/queue/extend", {"visibility_ms": 43_200_000}, "extension_too_long", ("most_ms", 4)),
     ],
     ids=str,
