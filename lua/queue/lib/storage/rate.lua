@@ -131,7 +131,8 @@ function Rate.end_hold(queue, key, steps_left)
     end
   end
   for _, id in ipairs(held) do
-    redis.call("ZINCRBY", queue.delayed, string.format("%.0f", queue.now_ms - returns_at), id)
+    local score = tonumber(redis.call("ZSCORE", queue.delayed, id))
+    redis.call("ZADD", queue.delayed, string.format("%.17g", score + queue.now_ms - returns_at), id)
   end
   redis.call("HDEL", queue.flow, key_held_field .. key)
   return steps_left - #found / 2
