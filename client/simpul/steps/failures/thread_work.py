@@ -11,13 +11,14 @@ import sys
 import threading
 from collections.abc import Iterator
 from concurrent.futures import Future
-from concurrent.futures import thread as executors
 from itertools import count
 from types import FrameType
 from typing import Any, cast
 from weakref import WeakKeyDictionary
 
-_POOL_MODULES = (executors.__name__, "multiprocessing.pool", "anyio._backends._asyncio")
+_EXECUTORS = "concurrent.futures.thread"
+"""This module is only looked up, because importing it fails while the interpreter shuts down."""
+_POOL_MODULES = (_EXECUTORS, "multiprocessing.pool", "anyio._backends._asyncio")
 _census_numbers = count()
 _first_census: WeakKeyDictionary[Future[Any] | threading.Thread, int] = WeakKeyDictionary()
 
@@ -78,7 +79,9 @@ def take_census() -> int:
 
 def _queued_futures() -> Iterator[Future[Any]]:
     """A SimpleQueue shows its items only to the garbage collector. Before Python 3.13, they are in a list."""
-    queues_by_thread = cast(Any, executors._threads_queues).data.copy()  # iterating would race with new threads
+    if (executors := sys.modules.get(_EXECUTORS)) is None:
+        return
+    queues_by_thread = executors._threads_queues.data.copy()  # iterating would race with new threads
     for referent in gc.get_referents(*set(queues_by_thread.values())):
         items = referent.copy() if isinstance(referent, list) else [referent]
         yield from (item.future for item in items if isinstance(item, executors._WorkItem))
@@ -93,6 +96,8 @@ def _first_frame() -> FrameType:
 
 def _future_of(frame: FrameType | None) -> Future[Any] | None:
     """The future of the executor's work item that has called this frame."""
+    if (executors := sys.modules.get(_EXECUTORS)) is None:
+        return None
     while frame is not None and frame.f_code is not executors._WorkItem.run.__code__:
         frame = frame.f_back
     item = None if frame is None else frame.f_locals.get("self")
