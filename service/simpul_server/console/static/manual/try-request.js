@@ -9,7 +9,7 @@ import { cached } from "./pages.js";
 export const API_PAGE = "reference/api.md";
 const STREAMS = new Set(["/events"]);
 const READS_BY_POST =
-  /^\/(cache\/(get|mget|wait)|queue\/(dead-groups|export|find|find-batch|left|peek|read-stream|search))$/;
+  /^\/(cache\/(get|mget|wait)|queue\/(dead-groups|export|find|find-batch|left|key-limits|peek|read-stream|search))$/;
 /** With one of these fields, a read takes a lease or registers a wait. */
 const WRITING_FIELDS = ["fill_ms", "waiter_id"];
 /** The names that the examples of the operations use. */
