@@ -135,6 +135,7 @@ OPERATIONS = {
     "rerun": lambda client, name: client.topic(name).rerun([name], step="step"),
     "search": lambda client, name: client.topic(name).search(name),
     "configure": lambda client, name: client.topic(name).configure(max_deliveries=3),
+    "configure_key": lambda client, name: client.topic(name).configure_key(name, key_rate=3),
 }
 
 

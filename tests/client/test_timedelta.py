@@ -12,6 +12,7 @@ import simpul
 from simpul import AsyncSimpul, JobOptions, RateLimit, Retry, Simpul, TopicSettings, current_job, redis_lock, testing
 from simpul.celery.options import options_of
 from simpul.django.cache import SimpulCache
+from simpul.transport import handovers
 from simpul.transport.call import Call
 
 from tests.harness.support import DEADLINE_S
@@ -83,6 +84,7 @@ def test_timedelta_sends_the_same_request_as_its_seconds(operation: str, monkeyp
             REQUESTS[operation](sp, time)
         return msgspec.json.decode(sent.value.args[0]) | {"request_id": None, "owner": None}
 
+    monkeypatch.setattr(handovers, "age_s", lambda: 1.0)  # it is part of a read, and grows between the calls
     monkeypatch.setattr(Simpul, "_call", intercept)
     assert request_with(timedelta(seconds=1.5)) == request_with(1.5) != request_with(2.5)
 

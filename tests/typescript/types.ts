@@ -172,10 +172,10 @@ export function bulkMessagesHaveTheTypeOfTheirTopic(sp: Simpul): void {
 export async function receiptIsNoFieldOfAVerdict(sp: Simpul): Promise<unknown> {
   const verdict = await sp.rateLimit("model", { limit: 10, perMs: 1000 });
   const fields: Record<string, number | boolean> = { ...verdict };
-  const labels: Record<keyof RateLimitVerdict, string> = { allowed: "", remaining: "", retryAfterMs: "" };
+  const labels: Record<keyof RateLimitVerdict, 0> = { allowed: 0, remaining: 0, retryAfterMs: 0, uncounted: 0 };
   const stub: Pick<Simpul, "rateLimit"> = { rateLimit: async () => ({ allowed: true, remaining: 1, retryAfterMs: 0 }) };
   const several = await sp.rateLimits("model", [{ limit: 10, perMs: 1000 }]);
-  same<keyof typeof verdict | keyof typeof several, "allowed" | "remaining" | "retryAfterMs">(true);
+  same<keyof typeof verdict | keyof typeof several, "allowed" | "remaining" | "retryAfterMs" | "uncounted">(true);
   return [fields, labels, stub, several];
 }
 
