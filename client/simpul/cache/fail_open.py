@@ -33,7 +33,8 @@ _log = logging.getLogger("simpul")
 
 
 class Client(Protocol):
-    _fail_open: FailOpen
+    @property
+    def _fail_open(self) -> FailOpen: ...
 
     def _run_in_background(self, flow: Flow[None], name: str) -> None: ...
 
