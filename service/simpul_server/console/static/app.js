@@ -3,7 +3,8 @@
 import { html, render, useEffect, useState } from "./vendor/htm-preact.js";
 import { BASE } from "./base-url.js";
 import { key } from "./api.js";
-import { Whole, live } from "./parts.js";
+import { live } from "./live.js";
+import { Whole } from "./parts.js";
 import { Now } from "./now.js";
 import { Topic, Topics } from "./topics.js";
 import { Workers } from "./workers.js";

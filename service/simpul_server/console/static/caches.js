@@ -1,10 +1,12 @@
 // The page of the cache: this node's statistics, and values by key.
 
 import { html, useRef, useState } from "./vendor/htm-preact.js";
+import { Action } from "./action.js";
 import { getMetrics, post } from "./api.js";
 import { CacheKeys } from "./cache-keys.js";
 import { escaped } from "./escapes.js";
-import { Action, Json, Problem, count, lacksScope, plural, useLive } from "./parts.js";
+import { useLive } from "./live.js";
+import { Json, Problem, count, lacksScope, plural } from "./parts.js";
 
 // The node renders all its metrics for each request.
 const METRICS_EVERY_MS = 15_000;

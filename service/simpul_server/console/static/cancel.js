@@ -1,10 +1,12 @@
 // The button that cancels a job, and what a cancel does to the job's family.
 
 import { html } from "./vendor/htm-preact.js";
+import { Action } from "./action.js";
 import { post } from "./api.js";
 import { escaped } from "./escapes.js";
 import { withHints } from "./hints.js";
-import { Action, Problem, plural, useLive } from "./parts.js";
+import { useLive } from "./live.js";
+import { Problem, plural } from "./parts.js";
 import { childCount, isOpen } from "./waits.js";
 
 const NAMED_MAX = 10;

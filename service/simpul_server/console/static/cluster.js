@@ -1,9 +1,11 @@
 // Nodes, generations, scripts, and who did what.
 
 import { html } from "./vendor/htm-preact.js";
+import { Action } from "./action.js";
 import { BASE } from "./base-url.js";
 import { get, post } from "./api.js";
-import { ACTIONS, Action, Advice, Json, Name, Problem, Table, duration, moment, useLive } from "./parts.js";
+import { useLive } from "./live.js";
+import { ACTIONS, Advice, Json, Name, Problem, Table, duration, moment } from "./parts.js";
 
 const byId = (object) => Object.entries(object).map(([id, row]) => ({ id, ...row }));
 

@@ -1,10 +1,12 @@
 // The dead letters of a topic, grouped by their error.
 
 import { html } from "./vendor/htm-preact.js";
+import { Action } from "./action.js";
 import { post } from "./api.js";
 import { Hints } from "./hints.js";
 import { Failure, Redrive, purge } from "./messages.js";
-import { ACTIONS, Action, Link, Problem, Table, count, moment, pathOfJob, plural, useLive } from "./parts.js";
+import { useLive } from "./live.js";
+import { ACTIONS, Link, Problem, Table, count, moment, pathOfJob, plural } from "./parts.js";
 
 // Grouping reads every dead letter, up to 250,000. So more letters are grouped less often.
 const EVERY_MS = 30_000;

@@ -4,7 +4,8 @@
 
 import { html, useState } from "./vendor/htm-preact.js";
 import { escaped } from "./escapes.js";
-import { JobLink, Json, Link, Problem, Whole, count, duration, moment, pathOf, plural, preciseDuration, useLive } from "./parts.js";
+import { useLive } from "./live.js";
+import { JobLink, Json, Link, Problem, Whole, count, duration, moment, pathOf, plural, preciseDuration } from "./parts.js";
 import { CHILDREN_SHOWN, childId, loadChildren, loadCleanups, originOf } from "./relatives.js";
 import { Rerun } from "./rerun.js";
 import { endOf, spanOfJob, spanOfStep } from "./timeline.js";

@@ -1,6 +1,7 @@
 // One message: its state, progress and outcome.
 
 import { html } from "./vendor/htm-preact.js";
+import { Action } from "./action.js";
 import { parse, post, stringify } from "./api.js";
 import { escaped } from "./escapes.js";
 import { Hints } from "./hints.js";
@@ -8,7 +9,8 @@ import { Cancel } from "./cancel.js";
 import { failedStepOf, unstoredFailedStepOf } from "./failed-step.js";
 import { History, UNFINISHED } from "./history.js";
 import { ForSome, RESTART_EFFECT, RedriveSome, attemptsOf, describe, failureOf, isMovedLetter, listOf, redrive, sourceOf } from "./messages.js";
-import { Action, Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, preciseDuration, titleOf, useLive } from "./parts.js";
+import { useLive } from "./live.js";
+import { Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, preciseDuration, titleOf } from "./parts.js";
 import { originOf } from "./relatives.js";
 import { Timeline, spanOfJob } from "./timeline.js";
 import { Traceback, errorFirst } from "./traceback.js";

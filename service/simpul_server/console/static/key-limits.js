@@ -1,8 +1,10 @@
 // The ordering keys of a topic that have limits of their own, and the form that changes them.
 
 import { html, useState } from "./vendor/htm-preact.js";
+import { Action } from "./action.js";
 import { post } from "./api.js";
-import { Action, Name, Problem, Table, count, plural, titleOf, useCursor, useLive } from "./parts.js";
+import { useCursor, useLive } from "./live.js";
+import { Name, Problem, Table, count, plural, titleOf } from "./parts.js";
 import { valueOf } from "./settings.js";
 
 const HINTS = {

@@ -1,11 +1,13 @@
 // The messages of a topic in one state, and what can be done to them.
 
 import { html, useMemo, useState } from "./vendor/htm-preact.js";
+import { Action } from "./action.js";
 import { post, stringify } from "./api.js";
 import { escaped } from "./escapes.js";
 import { Hints, withHints } from "./hints.js";
 import { Cancel } from "./cancel.js";
-import { ACTIONS, Action, Excerpt, JobLink, Json, Name, Problem, Table, TopicLink, duration, moment, plural, preciseDuration, titleOf, useCursor, useLive } from "./parts.js";
+import { useCursor, useLive } from "./live.js";
+import { ACTIONS, Excerpt, JobLink, Json, Name, Problem, Table, TopicLink, duration, moment, plural, preciseDuration, titleOf } from "./parts.js";
 import { errorOfStep, retryErrorOf, waitsOf } from "./waits.js";
 
 export const STATE_TITLES = { ready: "Ready", delayed: "Delayed", inflight: "In flight", waiting: "Behind an ordering key", dead: "Dead letters", finished: "Finished" };

@@ -1,10 +1,11 @@
 // The dialog that runs a job again from one of its steps. It first shows what will run again.
 
 import { html, useEffect, useState } from "./vendor/htm-preact.js";
+import { Action } from "./action.js";
 import { post } from "./api.js";
 import { escaped } from "./escapes.js";
 import { withHints } from "./hints.js";
-import { Action, Problem, Whole, count, plural } from "./parts.js";
+import { Problem, Whole, count, plural } from "./parts.js";
 
 /** Precedes the name of a signal in that of its input, which could otherwise hide a property of the form. */
 const SIGNAL_INPUT = "signal:";

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from "./vendor/htm-preact.js";
 import { Refusal, get } from "./api.js";
-import { EVERY_MS, mustStay } from "./parts.js";
+import { EVERY_MS, mustStay } from "./live.js";
 
 // These pauses limit a scan to 50,000 keys a second. A page of cache keys examines 1,000, and a page of locks 5,000.
 const PAGE_PAUSE_MS = 20;

@@ -2,7 +2,8 @@
 
 import { html, useState } from "./vendor/htm-preact.js";
 import { get } from "./api.js";
-import { Link, Name, Problem, Table, count, duration, moment, pathOf, useLive } from "./parts.js";
+import { useLive } from "./live.js";
+import { Link, Name, Problem, Table, count, duration, moment, pathOf } from "./parts.js";
 
 export const TASKS_EVERY_MS = 5_000;
 const OTHER = "(other)";

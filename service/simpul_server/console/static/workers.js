@@ -4,7 +4,8 @@ import { html, useRef, useState } from "./vendor/htm-preact.js";
 import { get, nameIn } from "./api.js";
 import { describe } from "./messages.js";
 import { escaped } from "./escapes.js";
-import { Call, JobLink, Link, Name, Problem, Table, TopicLink, count, duration, pathOfJob, useCursor, useLive } from "./parts.js";
+import { useCursor, useLive } from "./live.js";
+import { Call, JobLink, Link, Name, Problem, Table, TopicLink, count, duration, pathOfJob } from "./parts.js";
 
 const JOBS_SHOWN = 5;
 const CONFLICTS_EVERY_MS = 10_000;
