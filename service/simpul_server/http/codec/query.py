@@ -15,6 +15,9 @@ from simpul_server.http.codec.body import refusal_of
 from simpul_server.http.codec.field_hints import FieldHints
 from simpul_server.http.codec.paths import decode_name
 
+_DOT_SEGMENTS = (".", "..")
+"""Browsers and many HTTP libraries remove these from a path, also if they are escaped."""
+
 
 class Parameter(NamedTuple):
     """A parameter of the query. `schema` is a JSON schema: an enum, an integer with bounds, a string, or a list of
@@ -49,9 +52,20 @@ class UrlReader:
         self._schemas = dict(parameters_of(read))
         self._explained = FieldHints(read.request).explained
 
+    def _take_dot_name(self, query: str) -> tuple[str, str]:
+        """The name `.` or `..` from the query, or an empty name if it has neither, and the rest of the query."""
+        parameters = query.split("&")
+        for name in _DOT_SEGMENTS:
+            if (parameter := f"{self._name_field}={name}") in parameters:
+                parameters.remove(parameter)
+                return name, "&".join(parameters)
+        return "", query
+
     def request(self, path: str, query: str) -> msgspec.Struct:
         """Make the request. Raises PathEscaped, PathNotUnicode, FieldUnknown or FieldInvalid."""
         given: dict[str, Any] = {self._name_field: decode_name(path[self._name_at :])} if self._name_field else {}
+        if query and given.get(self._name_field) == "":
+            given[self._name_field], query = self._take_dot_name(query)
         # A read without parameters ignores any that are sent: monitoring tools add some to avoid caches.
         if not query or not self._schemas:
             return self._request(**given)

@@ -49,6 +49,19 @@ def test_a_slash_at_the_end_of_a_path_for_clients_changes_nothing(loop_node: Loo
     assert [loop_node.get(path).status for path in ("/locks/?limit=1", "/health/")] == [200, 200]
 
 
+@pytest.mark.parametrize("name", [".", ".."])
+def test_name_that_browsers_remove_from_a_path_can_be_given_in_the_query(loop_node: LoopNode, name: str) -> None:
+    loop_node.ok("/cache/put", key=name, value=name)
+    assert loop_node.get(f"/cache/?key={name}").json == name
+    assert loop_node.get(f"/lock/?resource={name}&history=1").json["resource"] == name
+    assert loop_node.get(f"/queue/?topic={name}").json["topic"] == name
+
+
+@pytest.mark.parametrize("path", ["/lock/?resource=admin", "/lock/a?resource=..", "/lock/?resource=.&resource=.."])
+def test_other_names_cannot_be_given_in_the_query(loop_node: LoopNode, path: str) -> None:
+    assert loop_node.get(path).json["code"] == "field_unknown"
+
+
 @pytest.mark.parametrize("path", ["/lock/%61dmin", "/lock/a%2Db", "/lock/%2e%2E/x", "/queue/%7A", "/cache/%30"])
 def test_an_escape_that_a_name_does_not_need_is_refused(wire: Wire, path: str) -> None:
     wire.send(get(path))

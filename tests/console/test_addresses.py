@@ -1,0 +1,32 @@
+"""Every address gives a page, and every name can be opened."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.console.helpers import open_page
+from tests.harness.support import NodeProcess
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize("name", ["100%", "%E0%A4", "50%25%"])
+def test_address_with_an_invalid_escape_means_its_own_text(page: Page, name: str) -> None:
+    page.goto(f"/#/locks/{name}")
+    page.reload()
+    expect(page.get_by_role("heading", level=1)).to_have_text(name)
+    expect(page.get_by_text("Nobody holds it.")).to_be_visible()
+
+
+def test_manual_opens_at_an_anchor_with_an_invalid_escape(page: Page) -> None:
+    page.goto("/docs/index.md#100%")
+    expect(page.get_by_role("heading", name="Start here")).to_be_visible()
+
+
+@pytest.mark.parametrize("name", [".", "..", "a/../b"])
+def test_names_that_look_like_relative_paths_can_be_opened(page: Page, node: NodeProcess, name: str) -> None:
+    node.ok("/lock/acquire", resource=name, owner="dora")
+    node.ok("/queue/publish", topic=name, data=1)
+    open_page(page, "locks", name)
+    expect(page.get_by_role("region", name="Holders")).to_contain_text("dora")
+    open_page(page, "topics", name)
+    expect(page.get_by_role("link", name="Ready")).to_have_text("Ready 1")
