@@ -448,7 +448,9 @@ def test_chart_does_not_widen_the_page_before_it_is_resized(page: Page, node: No
     node.ok("/queue/delete", topic="charted")
 
 
-def test_lock_page_reports_the_end_of_its_event_stream(page: Page) -> None:
-    page.route("**/events?lock=*", lambda route: route.fulfill(body="", content_type="text/event-stream"), times=1)
+def test_lock_page_reports_the_end_of_its_event_stream_until_it_has_reconnected(page: Page) -> None:
+    page.route("**/events?lock=*", lambda route: route.fulfill(body="", content_type="text/event-stream"))
     page.goto("/#/locks/nightly%20report")
-    expect(page.get_by_text("New events are no longer shown")).to_be_visible()
+    expect(page.get_by_role("alert")).to_contain_text("New events of this lock are not shown")
+    page.unroute("**/events?lock=*")
+    expect(page.get_by_role("alert")).to_have_count(0)

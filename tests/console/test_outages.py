@@ -100,7 +100,7 @@ def test_frozen_nodes_replace_the_green_line_with_the_age_of_the_data(page: Page
 
 def test_every_page_reports_a_stopped_node_once_without_loading(page: Page, nodes: list[NodeProcess]) -> None:
     with stopped(nodes[0]):
-        for names in PAGES:
+        for names in reversed(PAGES):  # the first one is open, and keeps its data
             open_page(page, *names)
             expect(page.get_by_role("heading", level=1)).to_have_text(re.compile(names[:2][-1], re.IGNORECASE))
             expect(page.get_by_role("main")).to_contain_text("could not be loaded")
@@ -169,7 +169,9 @@ def test_paused_updates_replace_the_green_line(page: Page) -> None:
     expect(page.get_by_text(GREEN_LINE)).to_have_count(0)
 
 
-def test_frozen_redis_is_reported_on_the_page_of_a_topic(browser: Browser, tmp_path_factory: pytest.TempPathFactory) -> None:
+def test_frozen_redis_is_reported_on_the_page_of_a_topic(
+    browser: Browser, tmp_path_factory: pytest.TempPathFactory
+) -> None:
     folder = tmp_path_factory.mktemp("frozen-redis")
     with (
         redis_server(folder / "redis") as server,

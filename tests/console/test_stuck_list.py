@@ -125,7 +125,7 @@ def test_lock_that_an_alert_names_is_listed_once_even_if_waits_are_short_or_over
     blocked_locks = [{"resource": resource, "hold": hold} for resource, hold in holds.items()]
     with changed_response(page, "**/locks/waits", waits=waits, blocked_locks=blocked_locks):
         page.reload()
-        expect(stuck(page, "<b>no wait</b>")).to_contain_text("alice has held <b>no wait</b> for 6 min")
+        expect(stuck(page, "<b>no wait</b>")).to_contain_text("alice has held <b>no wait</b> for at least 6 min")
         listed = [stuck(page, name).count() for name in ("short wait", "reader behind a writer", "young hold")]
         assert listed == [1, 1, 0]
 
@@ -170,3 +170,13 @@ def test_list_says_that_it_is_loading(page: Page) -> None:
         page.unroute_all(behavior="ignoreErrors")
     expect(section).to_contain_text("nightly report")
     expect(section).not_to_contain_text("Loading…")
+
+
+@pytest.mark.parametrize("key", [None, "customer-1"])
+def test_dead_letter_topic_is_not_listed_as_a_backlog(page: Page, node: NodeProcess, key: str | None) -> None:
+    source, target = f"source-{key}", f"letters-{key}"
+    node.ok("/queue/settings", topic=source, dead_letter_topic=target)
+    node.ok("/queue/publish", topic=source, data=1, key=key)
+    node.ok("/queue/bury", topic=source, receipt=node.ok("/queue/consume", topic=source)["receipt"], error="no paper")
+    expect(stuck(page, target)).to_contain_text(f"{target} has 1 dead letter. The next one died in {source}.")
+    node.ok("/queue/purge", topic=target, state="ready")

@@ -4,6 +4,9 @@ import { BASE } from "./base-url.js";
 import { escapedJson } from "./escapes.js";
 
 const KEY = "simpul-key";
+const REQUEST_TIMEOUT_MS = 60_000;
+// A node sends something every 10 s on a stream without events.
+const STREAM_SILENCE_MS = 25_000;
 const NUMBER_OR_TEXT = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
 // No user value starts with this prefix.
 const MARK = `exact-${Math.random().toString(36).slice(2)}:`;
@@ -41,32 +44,72 @@ export function stringify(value, indent) {
   return escapedJson(marked.replace(new RegExp(`"${MARK}([^"]*)"`, "g"), "$1"));
 }
 
-/** An error response from a node. */
+/** An error response from a node, or the lack of a response. */
 export class Refusal extends Error {
   constructor(problem, status) {
     super(problem.detail ?? problem.title);
     Object.assign(this, { status, ...problem });
   }
+
+  /** Whether the cause is not in the request, so that the same request may succeed later. */
+  get isOutage() {
+    return this.status < 400 || this.status >= 500 || this.status === 429;
+  }
 }
+
+export const needsKey = (error) => ["key_missing", "key_unknown", "key_expired"].includes(error?.code);
+export const lacksScope = (error) => error?.code === "scope_missing";
 
 const UNREACHABLE = {
   title: "This node does not respond",
   detail: "The request got no response.",
   action: "Open the console of another node, or check the log of this one.",
 };
+const UNSENDABLE_KEY = {
+  code: "key_unknown",
+  title: "Invalid API key",
+  detail: "It contains a character that no key has, such as a typographic quote or an invisible one.",
+  action: "Copy it again from the output of `simpul keys create`.",
+};
 
-export async function send(path, options, signal) {
-  const authorization = key.get() ? { authorization: `Bearer ${key.get()}` } : {};
+let abandonment = new AbortController();
+
+/** Makes all requests in flight fail as if they had timed out. */
+export function abandonRequests() {
+  abandonment.abort(new DOMException("The node does not respond.", "TimeoutError"));
+  abandonment = new AbortController();
+}
+
+/** Waits for a step of a request. Throws a `Refusal` if the network fails or time runs out, and an AbortError if the caller aborts. */
+async function received(step) {
   try {
-    return await fetch(BASE + path.slice(1), { ...options, signal, cache: "no-store", headers: authorization });
+    return await step;
   } catch (error) {
     if (error.name === "AbortError") throw error;
-    throw new Refusal(UNREACHABLE, 0);
+    throw new Refusal({ ...UNREACHABLE, isTimeout: error.name === "TimeoutError" }, 0);
   }
 }
 
-async function bodyOf(response) {
-  const text = await response.text();
+/** Some browsers report an AbortError for a body, whatever the reason of the request's `signal` is. */
+const readBody = (step, signal) => received(step.catch((error) => Promise.reject(signal.reason ?? error)));
+
+/** Sends a request that only `signal` limits. */
+export async function send(path, options, signal) {
+  // The browser would fail such a request as if the network were down.
+  if (/[^ -~]/.test(key.get())) throw new Refusal(UNSENDABLE_KEY, 401);
+  const authorization = key.get() ? { authorization: `Bearer ${key.get()}` } : {};
+  return received(fetch(BASE + path.slice(1), { ...options, signal, cache: "no-store", headers: authorization }));
+}
+
+/** The response and its whole text. */
+async function exchange(path, options, signal) {
+  const limit = AbortSignal.any([abandonment.signal, AbortSignal.timeout(REQUEST_TIMEOUT_MS), signal].filter(Boolean));
+  const response = await send(path, options, limit);
+  const text = await readBody(response.text(), limit);
+  return { response, text };
+}
+
+function bodyOf({ response, text }) {
   let body;
   try {
     body = parse(text);
@@ -81,29 +124,35 @@ async function bodyOf(response) {
 export async function get(path, parameters = {}, signal) {
   const given = Object.entries(parameters).filter(([, value]) => value !== "" && value != null);
   const query = new URLSearchParams(given).toString();
-  return bodyOf(await send(query ? `${path}?${query}` : path, {}, signal));
+  return bodyOf(await exchange(query ? `${path}${path.includes("?") ? "&" : "?"}${query}` : path, {}, signal));
 }
 
 /** This node's metrics, by their name with its labels. */
 export async function getMetrics() {
-  const response = await send("/metrics", {});
-  if (!response.ok) return bodyOf(response);
-  const samples = (await response.text()).matchAll(/^(simpul_.*) (\S+)$/gm);
+  const { response, text } = await exchange("/metrics", {});
+  if (!response.ok) return bodyOf({ response, text });
+  const samples = text.matchAll(/^(simpul_.*) (\S+)$/gm);
   return new Map([...samples].map(([, name, value]) => [name, Number(value)]));
 }
 
 export async function post(path, body) {
-  return bodyOf(await send(path, { method: "POST", body: stringify(body) }));
+  return bodyOf(await exchange(path, { method: "POST", body: stringify(body) }));
 }
 
-/** Calls `onEvent(name, data)` for each event until `signal` ends it. EventSource cannot send a key. */
+/** Calls `onEvent(name, data)` for each event until the node or `signal` ends the stream. EventSource cannot send a key. */
 export async function follow(path, onEvent, signal) {
-  const response = await send(path, {}, signal);
-  if (!response.ok) return bodyOf(response);
+  const silence = new AbortController();
+  const limit = AbortSignal.any([abandonment.signal, silence.signal, signal]);
+  const withinLimit = (step) => {
+    const timer = setTimeout(() => silence.abort(new DOMException("The stream is silent.", "TimeoutError")), STREAM_SILENCE_MS);
+    return step.finally(() => clearTimeout(timer));
+  };
+  const response = await withinLimit(send(path, {}, limit));
+  if (!response.ok) return bodyOf({ response, text: await withinLimit(readBody(response.text(), limit)) });
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let text = "";
   for (;;) {
-    const { value, done } = await reader.read();
+    const { value, done } = await withinLimit(readBody(reader.read(), limit));
     if (done) return undefined;
     text += value;
     const blocks = text.split("\n\n");
@@ -115,4 +164,7 @@ export async function follow(path, onEvent, signal) {
   }
 }
 
-export const nameIn = (path, name) => `${path}/${encodeURIComponent(name)}`;
+const NAME_FIELDS = { "/lock": "resource", "/queue": "topic" };
+
+/** The address of a lock or a topic. Browsers remove the segments "." and ".." from a path, so those names go into the query. */
+export const nameIn = (path, name) => ([".", ".."].includes(name) ? `${path}/?${NAME_FIELDS[path]}=${name}` : `${path}/${encodeURIComponent(name)}`);

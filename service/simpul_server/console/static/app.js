@@ -2,7 +2,9 @@
 
 import { html, render, useEffect, useState } from "./vendor/htm-preact.js";
 import { BASE } from "./base-url.js";
-import { key } from "./api.js";
+import { key, needsKey } from "./api.js";
+import { Banner } from "./banner.js";
+import { startHealthChecks, useHealth } from "./health.js";
 import { live } from "./live.js";
 import { Whole } from "./parts.js";
 import { Now } from "./now.js";
@@ -25,13 +27,23 @@ const PAGES = [
   ["audit", "Audit", Audit],
 ];
 
+/** An address that was typed or cut may have a % that begins no valid escape. It then stands for itself. */
+function decoded(text) {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return text;
+  }
+}
+
 /** `#/topics/orders/dead` shows the page Topics of "orders" and "dead". */
 function place() {
-  const [page, ...names] = location.hash.replace(/^#\/?/, "").split("/").map(decodeURIComponent);
+  const [page, ...names] = location.hash.replace(/^#\/?/, "").split("/").map(decoded);
   return { page: page || "now", names: names.filter(Boolean) };
 }
 
 function KeyForm() {
+  const { error } = useHealth();
   const save = (event) => {
     event.preventDefault();
     key.set(new FormData(event.target).get("key").trim());
@@ -41,10 +53,11 @@ function KeyForm() {
     key.set("");
     location.reload();
   };
-  if (key.get()) return html`<button onClick=${forget}>Forget API key</button>`;
-  return html`<form onSubmit=${save} class="key">
-    <label>API key <input name="key" type="password" autocomplete="off" required /></label><button>Use</button>
-  </form>`;
+  const wantsKey = !key.get() || needsKey(error);
+  return html`${wantsKey && html`<form onSubmit=${save} class="key">
+      <label>API key <input name="key" type="password" autocomplete="off" required /></label><button>Use</button>
+    </form>`}
+    ${key.get() && html`<button onClick=${forget}>Forget API key</button>`}`;
 }
 
 function Console() {
@@ -70,11 +83,13 @@ function Console() {
       <button aria-pressed=${isPaused} onClick=${pause}>${isPaused ? "Resume updates" : "Pause updates"}</button>
       <${KeyForm} />
     </header>
+    <${Banner} />
     <main tabindex="-1">
       <h1>${One && names.length ? html`<${Whole}>${names[0]}<//>` : title}</h1>
-      ${One && names.length ? html`<${One} key=${names[0]} names=${names} />` : html`<${List} names=${names} />`}
+      ${One && names.length ? html`<${One} key=${names[0]} names=${names} />` : html`<${List} key=${names[0]} names=${names} />`}
     </main>`;
 }
 
+startHealthChecks();
 document.body.replaceChildren();
 render(html`<${Console} />`, document.body);

@@ -1,10 +1,10 @@
 // The keys of the cache that begin with a prefix.
 
-import { html, useEffect, useState } from "./vendor/htm-preact.js";
-import { get } from "./api.js";
+import { html, useState } from "./vendor/htm-preact.js";
+import { get, lacksScope } from "./api.js";
 import { escaped } from "./escapes.js";
-import { Problem, Whole, count, lacksScope, plural } from "./parts.js";
-import { afterPause } from "./scan.js";
+import { Problem, Whole, count, plural } from "./parts.js";
+import { useScan } from "./scan.js";
 
 const KEYS_AT_ONCE = 100;
 const PREFIXES_SHOWN = 12;
@@ -22,23 +22,17 @@ function longerPrefixes(prefix, keys) {
 }
 
 function KeyList({ prefix, onPrefix, onKey }) {
-  const [scan, setScan] = useState(START);
-  const { keys, cursor, wanted, error } = scan;
-  const isDone = cursor === null;
-  const isRunning = !isDone && !error && keys.length < wanted;
-  useEffect(() => {
-    if (!isRunning) return;
-    return afterPause(() => get("/cache-keys", { prefix, cursor }).then(
-      (page) => setScan({ ...scan, keys: [...new Set([...keys, ...page.keys])].sort(), cursor: page.cursor }),
-      (refusal) => setScan({ ...scan, error: refusal }),
-    ));
-  }, [scan]);
+  const addPage = async (scan) => {
+    const page = await get("/cache-keys", { prefix, cursor: scan.cursor });
+    return { ...scan, keys: [...new Set([...scan.keys, ...page.keys])].sort(), cursor: page.cursor };
+  };
+  const { scan: { keys, cursor, wanted, error }, setScan, isDone, isRunning } = useScan(START, addPage, (scan) => scan.keys.length);
   if (lacksScope(error)) return html`<p class="quiet">Enter a prefix that your API key may read, with its scope cache:read.</p>`;
   const shown = keys.slice(0, wanted);
   const hasMore = !isDone || shown.length < keys.length;
   const showMore = () => setScan({ ...START, keys, cursor, wanted: shown.length + KEYS_AT_ONCE });
   return html`<div><${Problem} error=${error} />
-    <p class="quiet">${isRunning && "Searching Redis… "}Found ${plural(keys.length, "key")}${isDone ? "." : " so far; there may be more."}
+    <p class="quiet">${isRunning && !error && "Searching Redis… "}Found ${plural(keys.length, "key")}${isDone ? "." : " so far; there may be more."}
       ${shown.length < keys.length && ` ${count(shown.length)} are shown.`}</p>
     <div class="actions prefixes">${longerPrefixes(prefix, keys).map(([longer, number]) => html`
       <button onClick=${() => onPrefix(longer)}><code>${escaped(longer)}</code> (${count(number)}${!isDone && "+"})</button>`)}</div>

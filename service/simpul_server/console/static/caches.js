@@ -1,12 +1,12 @@
 // The page of the cache: this node's statistics, and values by key.
 
-import { html, useRef, useState } from "./vendor/htm-preact.js";
+import { html, useEffect, useRef, useState } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
-import { getMetrics, post } from "./api.js";
+import { getMetrics, lacksScope, post } from "./api.js";
 import { CacheKeys } from "./cache-keys.js";
 import { escaped } from "./escapes.js";
-import { useLive } from "./live.js";
-import { Json, Problem, count, lacksScope, plural } from "./parts.js";
+import { EVERY_MS, useLive } from "./live.js";
+import { Json, Problem, count, plural } from "./parts.js";
 
 // The node renders all its metrics for each request.
 const METRICS_EVERY_MS = 15_000;
@@ -55,9 +55,14 @@ export function Caches() {
     try {
       setAsked({ cacheKey, found: await post("/cache/get", { key: cacheKey, consistency: "strong" }) });
     } catch (error) {
-      setAsked({ error });
+      setAsked({ cacheKey, error });
     }
   };
+  useEffect(() => {
+    if (!asked.error?.isOutage) return undefined;
+    const timer = setTimeout(() => find(asked.cacheKey), EVERY_MS);
+    return () => clearTimeout(timer);
+  }, [asked]);
   const onSubmit = (event) => {
     event.preventDefault();
     find(new FormData(event.target).get("key"));

@@ -61,16 +61,28 @@ function ReplicationGroup({ servers }) {
     ]} />`;
 }
 
+/** Only the leader has the reports of the nodes, and a new leader has none of a node that is down. */
+function lastContactOf(node, cluster) {
+  if (node.heard_ms != null) return `${duration(node.heard_ms)} ago`;
+  const hasReports = Object.values(cluster.nodes).some((other) => other.heard_ms != null);
+  if (hasReports) return "none with this leader";
+  return cluster.leader ? "unknown: the leader does not respond" : "unknown: no leader";
+}
+
+function redisContactOf(node, cluster) {
+  if (node.heard_ms == null || node.heard_ms > cluster.settings.owner_silent_ms) return "unknown";
+  return node.reaches_redis ? "yes" : "no";
+}
+
 export function Cluster() {
   const { value, error } = useLive(() => get("/cluster"), []);
-  if (!value) return html`<${Problem} error=${error} />`;
-  return html`<${Problem} error=${error} />
-    <${UnfinishedUpgrade} cluster=${value} />
+  if (!value) return error ? html`<${Problem} error=${error} />` : html`<p class="quiet">Loading…</p>`;
+  return html`<${UnfinishedUpgrade} cluster=${value} />
     <h2>Nodes</h2>
     <${Table} label="Nodes" rows=${byId(value.nodes)} none="None." columns=${[
       ["Node", (row) => html`<a href=${row.id}>${row.name}</a>${row.id === value.leader && html` <strong>leader</strong>`}`],
-      ["Last contact", (row) => (row.heard_ms == null ? "no leader" : `${duration(row.heard_ms)} ago`), true],
-      ["Reaches Redis", (row) => (row.reaches_redis ? "yes" : "no")],
+      ["Last contact", (row) => lastContactOf(row, value), true],
+      ["Reaches Redis", (row) => redisContactOf(row, value)],
       ["Installed scripts", (row) => (row.shipped ? html`<code>${row.shipped}</code>` : "–")],
       ["Generation", (row) => row.generation ?? "–", true],
       ["Partitions", (row) => row.partitions.length, true],
@@ -79,7 +91,7 @@ export function Cluster() {
     <${Table} label="Redis" rows=${Object.entries(value.redis)} none="None." idOf=${([address]) => address} columns=${[
       ["Address", ([address]) => address],
       ["Server", ([, row]) => row?.incarnation ?? "does not respond"],
-      ["Accepted", ([, row]) => (row?.is_blessed ? "yes" : "no")],
+      ["Accepted", ([, row]) => (row ? (row.is_blessed ? "yes" : "no") : "unknown")],
       ["Replicas", ([, row]) => (row?.replicas ? `${row.replicas}, ${row.in_sync.length} in sync` : (row?.replicas ?? "–")), true],
     ]} />
     ${value.redis_group && html`<${ReplicationGroup} servers=${value.redis_group} />`}
@@ -90,14 +102,13 @@ export function Cluster() {
     <details><summary>Settings</summary><${Json} value=${value.settings} /></details>`;
 }
 
-const aboutWhat = ({ topic, resource, name, key_id, version, hidden }) => topic ?? resource ?? name ?? key_id ?? version ?? (hidden ? "hidden from this key" : "–");
+const aboutWhat = ({ topic, resource, name, tag, prefix, key_id, version, hidden }) => topic ?? resource ?? name ?? tag ?? prefix ?? key_id ?? version ?? (hidden ? "hidden from this key" : "–");
 
 export function Audit() {
   const { value, error } = useLive(() => get("/audit"), []);
   return html`<p>Admin actions and refused API keys. The audit log on each node's disk has more.</p>
     ${value?.silent.length > 0 && html`<p role="alert">${value.silent.join(", ")}: no response, so entries from there are missing.</p>`}
-    <${Problem} error=${error} />
-    <${Table} label="Audit" rows=${value?.entries} none="Nothing since the nodes started." idOf=${(row) => `${row.node} ${row.at} ${row.action}`} columns=${[
+    <${Table} label="Audit" rows=${value?.entries} error=${error} none="Nothing since the nodes started." idOf=${(row) => `${row.node} ${row.at} ${row.action}`} columns=${[
       ["When", (row) => moment(Date.parse(row.at))],
       ["Action", (row) => html`${{ refused: "refused ", unknown: "outcome unknown: " }[row.outcome]}<${Name}>${row.action}<//>`],
       ["API key", (row) => row.key ?? "–"],

@@ -2,7 +2,7 @@
 
 import { get, nameIn, post } from "./api.js";
 import { failureOf } from "./messages.js";
-import { lacksScope } from "./parts.js";
+import { lacksScope } from "./api.js";
 import { isOpen } from "./waits.js";
 
 export const CHILDREN_SHOWN = 10;

@@ -1,8 +1,8 @@
 // Lists whose pages each scan a part of Redis, and may be empty without being the last.
 
 import { useEffect, useState } from "./vendor/htm-preact.js";
-import { Refusal, get } from "./api.js";
-import { EVERY_MS, mustStay } from "./live.js";
+import { get } from "./api.js";
+import { EVERY_MS, mustStay, sleep, usePart } from "./live.js";
 
 // These pauses limit a scan to 50,000 keys a second. A page of cache keys examines 1,000, and a page of locks 5,000.
 const PAGE_PAUSE_MS = 20;
@@ -12,12 +12,34 @@ const LOCKS_WANTED = 50;
 const REST_PER_PAGE_MS = 400;
 const REST_MAX_MS = 60_000;
 
-const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
-
-/** For an effect: loads the next page after a pause. Returns the effect's cleanup. */
-export function afterPause(loadPage) {
-  const timer = setTimeout(loadPage, PAGE_PAUSE_MS);
-  return () => clearTimeout(timer);
+/**
+ * A scan that is not repeated. Its state begins as `start`, which has a `cursor` and the number of rows `wanted`.
+ * `addPage(scan)` returns the state after the next page, and `countOf(scan)` the rows so far. It goes on after an outage.
+ */
+export function useScan(start, addPage, countOf) {
+  const part = usePart([]);
+  const [scan, setScan] = useState(start);
+  const isDone = scan.cursor === null;
+  const isRunning = !isDone && (!scan.error || scan.error.isOutage) && countOf(scan) < scan.wanted;
+  useEffect(() => {
+    if (!isRunning) return part.stopped();
+    // The user may have stopped or restarted the scan meanwhile.
+    let isCurrent = true;
+    const advance = async () => {
+      part.began();
+      const next = await addPage(scan).then((state) => ({ ...state, error: undefined }), (error) => ({ ...scan, error }));
+      if (!isCurrent) return;
+      if (next.error) part.failed(next.error);
+      else part.loaded();
+      setScan(next);
+    };
+    const timer = setTimeout(advance, scan.error ? EVERY_MS : PAGE_PAUSE_MS);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [scan]);
+  return { scan, setScan, isDone, isRunning };
 }
 
 /** Follows the cursor until enough locks are found, and yields its progress. The `earlier` locks stay until it ends. */
@@ -38,6 +60,7 @@ async function* searchLocks(prefix, cursor, earlier) {
 
 /** Searches for locks from `cursor` on, again and again. */
 export function useLockSearch(prefix, cursor) {
+  const part = usePart([prefix, cursor]);
   const [search, setSearch] = useState({});
   useEffect(() => {
     let isOpen = true;
@@ -46,10 +69,14 @@ export function useLockSearch(prefix, cursor) {
       while (isOpen && mustStay()) await sleep(EVERY_MS);
     };
     const searchOnce = async (isRepeat) => {
+      part.began();
       for await (const progress of searchLocks(prefix, cursor, latest.locks ?? [])) {
+        part.discarded();
         if (isRepeat) await whilePaused();
         if (!isOpen) return;
-        latest = { ...latest, ...progress };
+        part.loaded();
+        if (progress.isSearching) part.began();
+        latest = { ...latest, ...progress, error: undefined };
         setSearch(latest);
       }
     };
@@ -58,11 +85,10 @@ export function useLockSearch(prefix, cursor) {
         try {
           await searchOnce(isRepeat);
         } catch (error) {
-          if (!(error instanceof Refusal)) throw error;
-          latest = {};
-          if (isOpen) setSearch({ error });
+          latest = part.failed(error) ? { ...latest, isSearching: false } : { error };
+          if (isOpen) setSearch(latest);
         }
-        const restMs = Math.min((latest.pages ?? 0) * REST_PER_PAGE_MS, REST_MAX_MS);
+        const restMs = part.error ? 0 : Math.min((latest.pages ?? 0) * REST_PER_PAGE_MS, REST_MAX_MS);
         await sleep(Math.max(restMs, EVERY_MS));
         await whilePaused();
       }
@@ -72,6 +98,6 @@ export function useLockSearch(prefix, cursor) {
     return () => {
       isOpen = false;
     };
-  }, [prefix, cursor]);
+  }, [part]);
   return search;
 }

@@ -1,11 +1,11 @@
 // The search for a text or an ordering key in all messages of a topic.
 
-import { html, useEffect, useState } from "./vendor/htm-preact.js";
+import { html, useState } from "./vendor/htm-preact.js";
 import { post } from "./api.js";
 import { Hints } from "./hints.js";
 import { MessageTable, STATE_TITLES } from "./messages.js";
 import { JobLink, Link, Name, Problem, count, hashOf, pathOf, plural, titleOf } from "./parts.js";
-import { afterPause } from "./scan.js";
+import { useScan } from "./scan.js";
 
 const MATCHES_AT_ONCE = 100;
 const START = { rows: [], cursor: "", scanned: 0, wanted: MATCHES_AT_ONCE };
@@ -37,19 +37,9 @@ function withPage(scan, { messages, cursor, scanned, total, now_ms, elsewhere })
 }
 
 export function Search({ about, text, state, isKey }) {
-  const [scan, setScan] = useState(START);
-  const { rows, cursor, scanned, total, error } = scan;
-  const isDone = cursor === null;
-  const isRunning = !isDone && !error && rows.length < scan.wanted;
-  useEffect(() => {
-    if (!isRunning) return;
-    // The user may have stopped or restarted the scan meanwhile.
-    const advance = (next) => setScan((present) => (present === scan ? next : present));
-    return afterPause(() => post("/queue/search", { ...about, [isKey ? "key" : "text"]: text, state, cursor }).then(
-      (page) => advance(withPage(scan, page)),
-      (refusal) => advance({ ...scan, error: refusal }),
-    ));
-  }, [scan]);
+  const addPage = async (before) => withPage(before, await post("/queue/search", { ...about, [isKey ? "key" : "text"]: text, state, cursor: before.cursor }));
+  const { scan, setScan, isDone, isRunning } = useScan(START, addPage, ({ rows }) => rows.length);
+  const { rows, scanned, total, error } = scan;
   const restart = () => setScan({ ...START });
   // Random ids contain short texts by chance.
   const rank = ({ id }) => (id === text ? 0 : id.includes(text) ? 2 : 1);

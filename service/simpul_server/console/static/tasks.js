@@ -3,7 +3,7 @@
 import { html, useState } from "./vendor/htm-preact.js";
 import { get } from "./api.js";
 import { useLive } from "./live.js";
-import { Link, Name, Problem, Table, count, duration, moment, pathOf } from "./parts.js";
+import { Link, Name, Table, count, duration, moment, pathOf } from "./parts.js";
 
 export const TASKS_EVERY_MS = 5_000;
 const OTHER = "(other)";
@@ -38,15 +38,14 @@ export function Tasks({ about }) {
   return html`<section><h2>Tasks</h2>
     <div class="filters"><label>In the last <select value=${minutes} onChange=${(event) => setMinutes(Number(event.target.value))}>
       ${PERIODS.map(([length, title]) => html`<option value=${length}>${title}</option>`)}</select></label></div>
-    <${Problem} error=${error} />
-    ${!error && html`<${Table} label="Tasks" rows=${value?.tasks} none="No worker has reported a run in this time." idOf=${(row) => row.task} columns=${[
+    <${Table} label="Tasks" rows=${value?.tasks} error=${error} none="No worker has reported a run in this time." idOf=${(row) => row.task} columns=${[
       ["Task", name],
       ["Done", (row) => count(row.done), true],
       ["Failed attempts", failures, true],
       ["Dead letters now", deadLetters, true],
       ["Median run time", (row) => runTime(row.median_ms), true],
       ["95th percentile", (row) => runTime(row.p95_ms), true],
-    ]} />`}
+    ]} />
     ${value?.tasks.length > 0 && html`<p class="quiet">Runs that workers have reported since ${moment(value.since_ms)}. A task that kills its worker shows only by its dead letters.
       The percentage leaves out suspended and postponed runs, so it can be high for a healthy durable task.
       ${!value.dead_is_exact && " Not all dead letters were examined."}</p>`}</section>`;

@@ -5,7 +5,7 @@ import { get, nameIn } from "./api.js";
 import { describe } from "./messages.js";
 import { escaped } from "./escapes.js";
 import { useCursor, useLive } from "./live.js";
-import { Call, JobLink, Link, Name, Problem, Table, TopicLink, count, duration, pathOfJob } from "./parts.js";
+import { Call, JobLink, Link, Name, Table, TopicLink, count, duration, pathOfJob } from "./parts.js";
 
 const JOBS_SHOWN = 5;
 const CONFLICTS_EVERY_MS = 10_000;
@@ -104,9 +104,8 @@ export function Workers({ names: [chosen = ""] }) {
   return html`<form class="filters" onSubmit=${(event) => event.preventDefault()}>
       <label>Topic <input placeholder="all" value=${topic} onInput=${(event) => setTopic(event.target.value)} /></label>
     </form>
-    <${Problem} error=${error} />
     <div>${topicsToCompare(value?.workers).map(([key, about]) => html`<${ConflictsOfWorkers} key=${key} about=${about} workers=${value.workers} />`)}</div>
-    ${!error && html`<${Table} label="Workers" rows=${value?.workers} idOf=${(row) => row.name}
+    <${Table} label="Workers" rows=${value?.workers} error=${error} idOf=${(row) => row.name}
       none="No worker has reported. Programs that only consume, without heartbeats, are not listed." columns=${[
       ["Worker", (row) => html`<${Name}>${row.name}<//><small><${Name}>${row.host}<//>${row.pid != null && `, process\u00a0${row.pid}`}</small>`],
       ["Topics", (row) => row.topics.map((name) => html`<div><${TopicLink} topic=${{ topic: name, subscription: row.subscription }} /></div>`)],
@@ -114,6 +113,6 @@ export function Workers({ names: [chosen = ""] }) {
       ["Running", (row) => html`<${Running} worker=${row} calls=${value.calls} nowMs=${value.now_ms} />`],
       ["Up for", (row) => duration(value.now_ms - row.started_ms), true],
       ["Last heartbeat", (row) => `${duration(value.now_ms - row.seen_ms)}\u00a0ago`, true],
-    ]} />`}
-    ${pager(value?.next)}`;
+    ]} />
+    ${pager(value?.next, value?.workers)}`;
 }
