@@ -8,6 +8,7 @@ import backoff
 import pytest
 import tenacity
 import wrapt
+from simpul.common.exceptions.misfit_errors import is_marked_as_misfit
 
 from tests.client.either_client import done, for_client, run_next_job
 
@@ -118,15 +119,26 @@ async def test_cached_method_invalidates_the_call_with_the_same_arguments(client
 
 
 @pytest.mark.parametrize("binding", [classmethod, lambda task: task])
-async def test_task_whose_first_argument_would_become_self_warns_once(client, name, binding, caplog):
+async def test_task_whose_first_argument_would_become_self_is_refused(client, name, binding):
     class Shop:
         @binding
         @client.task(name())
         @partial(for_client, client)
         def restock(self, amount: int = 1) -> None: ...
 
-    assert [Shop().restock.call(2).args for _ in range(2)] == [[2], [2]]
-    assert ["bound method" in message for message in caplog.messages] == [True]
+    with pytest.raises(TypeError, match="bound method") as refusal:
+        Shop().restock.call(2)
+    assert is_marked_as_misfit(refusal.value)
+
+
+def test_bound_method_and_static_method_with_an_annotated_cls_are_tasks(sp, name):
+    class Shop:
+        def restock(self, amount: int = 1) -> None: ...
+
+        @staticmethod
+        def train(cls: int) -> None: ...  # noqa: PLW0211
+
+    assert [sp.task(name())(method).call(2).args for method in (Shop().restock, Shop.train)] == [[2], [2]]
 
 
 @pytest.mark.parametrize("attribute", [lambda self, _: type(self)(), lambda _, name: {}[name]], ids=["any", "raises"])

@@ -22,16 +22,16 @@ class _Wrapper(NamedTuple):
     """The names of its variables for the arguments of the call."""
 
 
-def decorator_reading(function: Callable[..., Any], keyword: str) -> str | None:
-    """The name of a decorator that looks for this argument only among the keywords. None if that is not certain."""
+def reads_keyword(function: Callable[..., Any], keyword: str) -> bool:
+    """Whether it is certain that a decorator looks for this argument only among the keywords."""
     for wrapper in _wrappers(function):
         code = wrapper.function.__code__
         named = inspect.getargs(code).args
         if keyword in named[: code.co_argcount] or not _BINDING.isdisjoint(code.co_names):
-            return None  # it may pass the argument on by name
+            return False  # it may pass the argument on by name
         if (keyword in named or _looks_up(wrapper, keyword)) and _only_forwards_args(wrapper):
-            return wrapper.decorator
-    return None
+            return True
+    return False
 
 
 def with_decorator_advice(function: Callable[..., Any], error: TypeError) -> str:

@@ -1,6 +1,7 @@
 """A decorator with `functools.wraps` hides how it treats the arguments of a task."""
 
 from collections.abc import Callable
+from datetime import date
 from functools import wraps
 from typing import Any
 
@@ -65,13 +66,19 @@ def enqueue_and_run(function: Function) -> Any:
 
 
 @pytest.mark.parametrize("decorator", [with_tenant, with_named_tenant, WithTenant, with_wrapt, with_subscript])
-def test_keyword_that_a_decorator_gets_by_position_is_logged_once(
-    decorator: Function, caplog: pytest.LogCaptureFixture
-) -> None:
-    assert enqueue_and_run(forwarding(decorator(bill))) == (None, "acme")
-    (warning,) = caplog.messages
-    assert f"decorator {decorator.__name__} " in warning
-    assert "`*, tenant`" in warning
+def test_decorator_that_reads_a_keyword_gets_it_as_in_a_direct_call(decorator: Function) -> None:
+    function = forwarding(decorator(bill))
+    assert enqueue_and_run(function) == function(7, tenant="acme")
+
+
+def test_decorator_that_reads_one_keyword_gets_the_other_arguments_as_they_were_given() -> None:
+    def send(order: int, day: date, tenant: str, *, copies: int) -> tuple[object, ...]:
+        return order, day, tenant, copies
+
+    task = TaskFunction(with_tenant(send), "send", None)
+    keywords = {"tenant": "acme", "day": date(2027, 1, 8), "copies": 2}
+    args, kwargs = task.arguments(_decode_call(msgspec.json.encode(task.call([7], keywords))))
+    assert (args, kwargs) == ((7,), keywords)
 
 
 @pytest.mark.parametrize(
@@ -79,16 +86,15 @@ def test_keyword_that_a_decorator_gets_by_position_is_logged_once(
     [
         (bill, "acme"),
         (forwarding(bill), "acme"),
+        (wraps(bill)(lambda *args: args[1]), "acme"),
         (with_subscript(bill, "other"), (None, "acme")),
         (wraps(bill)(lambda *args, **kwargs: kwargs.get("tenant") or args[1]), "acme"),
         (with_tenant(bill_by_keyword), ("acme", "acme")),
         (wraps(bill)(lambda order, tenant, **kwargs: (tenant, kwargs)), ("acme", {})),
     ],
 )
-def test_keyword_that_no_decorator_can_miss_is_not_logged(
-    function: Function, result: Any, caplog: pytest.LogCaptureFixture
-) -> None:
-    assert (enqueue_and_run(function), caplog.messages) == (result, [])
+def test_other_decorators_get_keywords_by_position(function: Function, result: Any) -> None:
+    assert enqueue_and_run(function) == result
 
 
 def test_error_for_an_argument_that_a_decorator_supplies_names_the_decorator() -> None:
