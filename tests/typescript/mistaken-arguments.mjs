@@ -175,20 +175,18 @@ function sendText(listener, second) {
   new EventEmitter().on("text", listener).emit("text", "token", second);
 }
 
-for (const [what, run, warnings] of [
-  ["an event's text", (job) => job.emit("token", "Hello"), [/^emit ignores.*=> job\.emit\(value\)/]],
-  ["an event's object", (job) => job.emit("token", { text: "Hello" }), [/^emit ignores/]],
-  ["the arguments of forEach", (job) => ["token"].forEach(job.emit, job), []],
-  ["an SDK's text so far", (job) => sendText(job.emit.bind(job), "the token"), []],
-  ["a callback's index", (job) => void Array.from(["token"], job.emit), []],
-  ["a listener's metadata", (job) => sendText(job.emit, { index: 0 }), []],
-  ["a listener's flag", (job) => sendText(job.emit, false), []],
+for (const [what, run] of [
+  ["the arguments of forEach", (job) => ["token"].forEach(job.emit, job)],
+  ["an SDK's text so far", (job) => sendText(job.emit.bind(job), "the token")],
+  ["a callback's index", (job) => void Array.from(["token"], job.emit)],
+  ["a listener's metadata", (job) => sendText(job.emit, { index: 0 })],
+  ["a listener's flag", (job) => sendText(job.emit, false)],
 ]) {
-  test(`emit ignores ${what} after its value, with ${warnings.length} warnings`, async (t) => {
+  test(`emit ignores ${what} after its value`, async (t) => {
     const { job, log } = await durable(t, run);
     const values = [];
     for await (const { kind, value } of job.stream()) if (kind === "value") values.push(value);
     assert.deepEqual(values, ["token"]);
-    assertWarnings(log, ...warnings);
+    assertWarnings(log);
   });
 }

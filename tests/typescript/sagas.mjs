@@ -258,12 +258,11 @@ test("a cancelled job still stores a cleanup, which runs although the function s
   assert.deepEqual(log.warnings, []);
 });
 
-test("a step that is skipped after a cancel logs a warning that names onFailure", async (t) => {
-  const { job, log } = await durable(t, (message) =>
+test("a step is skipped after a cancel", async (t) => {
+  const { job } = await durable(t, (message) =>
     cancelled(job, message).finally(() => message.step("release", assert.fail)),
   );
   await assert.rejects(job.result(), { code: "job_cancelled" });
-  assert.equal(warningsOf(log, /step "release" did not run.*onFailure/).length, 1);
 });
 
 for (const [feature, path, use] of [

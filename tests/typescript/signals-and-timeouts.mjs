@@ -28,14 +28,6 @@ test("a checkout that overtakes items of the last run gets a warning", async (t)
   assert.match(log.warnings.join(), /without receiving 2 of its signals "item"/);
 });
 
-test("a loop that races receive against a sleep gets a warning before a signal is sent", async (t) => {
-  const { job, log } = await durable(t, async ({ receive, sleep }) => {
-    for (const round of [1, 2]) await Promise.race([receive("item"), sleep(`tick ${round}`, 1)]);
-  });
-  await job.result();
-  assert.match(log.warnings.join(), /receives "item" in two calls at once.*timeoutMs/);
-});
-
 for (const place of ["before a wait", "in a step", "after the last wait"]) {
   test(`a send ${place} gets a warning only if a replay repeats it`, async (t) => {
     const { job, log, stopsAt } = await durable(t, async ({ step, waitFor }) => {
@@ -49,26 +41,6 @@ for (const place of ["before a wait", "in a step", "after the last wait"]) {
     await job.result();
     assert.equal(/sent "item" outside a step/.test(log.warnings.join()), place === "before a wait");
   });
-}
-
-for (const [sender, right, wrong] of [
-  ["signal", "waitFor", "receive"],
-  ["send", "receive", "waitFor"],
-]) {
-  for (const isRead of [false, true]) {
-    test(`a timeout of ${wrong} beside ${isRead ? "a read" : "an unread"} ${sender} warns: ${!isRead}`, async (t) => {
-      const { job, log, stopsAt } = await durable(t, async (running) => {
-        await running.waitFor("go");
-        if (isRead) await running[right]("item");
-        return await running[wrong]("item", { timeoutMs: 1 }).catch(({ code }) => code);
-      });
-      await stopsAt("go");
-      await job[sender]("item");
-      await job.signal("go");
-      assert.equal(await job.result(), "signal_timeout");
-      assert.equal(log.warnings.join().includes(`waiting for "item", although ${sender}() has sent`), !isRead);
-    });
-  }
 }
 
 test("the longest name of a signal can be sent and received, under the name that Python derives", async (t) => {

@@ -211,22 +211,6 @@ test("progress is stored before a postponement", async (t) => {
   assert.ok(requests.some(({ body }) => body.progress === "begun"));
 });
 
-test("a loop of waits that get the same signal logs one warning, and one with a signal for each round none", async (t) => {
-  for (const signals of [
-    ["changes", "changes", "changes"],
-    ["changes 0", "changes 1"],
-  ]) {
-    const { job, log } = await durable(t, async ({ waitForAny, sleep }) => {
-      for (const [round, name] of signals.entries()) await waitForAny(["approved", name], { name: `round ${round}` });
-      await sleep("nap", 1);
-    });
-    for (const name of new Set(signals)) await job.signal(name);
-    await job.result();
-    const isExplained = log.warnings.map((line) => /"round 1" returned the signal "changes".*"round 0"/.test(line));
-    assert.deepEqual(isExplained, signals[0] === "changes" ? [true] : []);
-  }
-});
-
 test("an error that a hook keeps has its stack after the job has ended", async (t) => {
   const { sp, job, events } = await durable(t, function decline({ attempt }) {
     if (attempt === 1) throw new Error("declined");

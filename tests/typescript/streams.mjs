@@ -197,16 +197,15 @@ for (const [path, requestFor, ending] of [
   });
 }
 
-test("a callback without its step's async context gets a warning, and AsyncResource.bind restores it", async (t) => {
+test("a callback's values belong to its step only with AsyncResource.bind", async (t) => {
   const socket = new AsyncResource("socket");
-  const { job, log } = await durable(t, ({ emit, step }) =>
+  const { job } = await durable(t, ({ emit, step }) =>
     step("a", () => {
       socket.runInAsyncScope(AsyncResource.bind(() => emit(1)));
-      socket.runInAsyncScope(() => emit(log.warnings.length));
+      socket.runInAsyncScope(() => emit(0));
     }),
   );
   assert.deepEqual(await read(job), ["begin a", "a: 1", "begin null", "null: 0"]);
-  assert.match(String(log.warnings), /without the job's async context/);
 });
 
 for (const opener of ["attempt", "step", "run", "job"]) {

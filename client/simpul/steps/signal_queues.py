@@ -9,19 +9,13 @@ from collections.abc import Collection, Iterable
 from itertools import count
 
 from simpul.queue.message import Attempt
-from simpul.steps.activities import WAIT_FOR_ANY
-from simpul.steps.entries import kind_of
 from simpul.steps.journal import Journal
 from simpul.tasks.signal_names import queue_name
 
 _NAME_BYTES_MAX = 512
 _FIRST = " #1"
 _NUMBERED = re.compile(r"(.+) #\d+")
-_NAME_OF_RECEIVE = re.compile(r"(.+) \(receive \d+\)")
-_OTHER_FORM = (
-    "has timed out waiting for %r, although Job.%s() has sent a signal of that name, which only job.%s() gets. "
-    "To reach this wait, use Job.%s(). If the two are unrelated, give them different names."
-)
+_NAME_OF_RECEIVE = re.compile(r".+ \(receive \d+\)")
 _log = logging.getLogger("simpul")
 
 
@@ -64,26 +58,8 @@ class SignalQueues:
 
     def on_wait(self, name: str, signals: Iterable[str] | None) -> None:
         """Programs may number signals themselves, and need not read all of those."""
-        if not is_receive(name):
+        if not _is_receive(name):
             self._awaited_directly.update(signals or [name])
-
-    def warn_of_other_form(self, attempt: Attempt, journal: Journal, wait: str, signals: list[str]) -> None:
-        """Call this when a wait has timed out."""
-        if queue := queue_of(wait):
-            if self._is_overlooked(queue, journal):
-                attempt.warn_once(_OTHER_FORM, queue, "signal", "wait_for", "send")
-            return
-        for name in signals:
-            queue = queue_name(name)
-            if queue not in self._calls and self._is_overlooked(queue + _FIRST, journal):
-                attempt.warn_once(_OTHER_FORM, name, "send", "receive", "signal")
-
-    def _is_overlooked(self, signal: str, journal: Journal) -> bool:
-        """Whether the job has this signal, and no run has waited for it."""
-        if signal not in journal.signals or signal in self._awaited_directly:
-            return False
-        waits = (step for step in journal.earlier_steps.values() if kind_of(step) in ("wait", WAIT_FOR_ANY))
-        return all(signal not in (wait.signals or [wait.name]) for wait in waits)
 
     def warn_of_unread(self, attempt: Attempt, journal: Journal, signals: Collection[str]) -> None:
         names = [signal.removesuffix(_FIRST) for signal in signals if signal.endswith(_FIRST)]
@@ -107,11 +83,5 @@ class SignalQueues:
         return signal not in self._taken
 
 
-def queue_of(step_name: str) -> str | None:
-    """The queue that a step reads, if it is a `receive`."""
-    match = _NAME_OF_RECEIVE.fullmatch(step_name)
-    return match[1] if match else None
-
-
-def is_receive(step_name: str) -> bool:
-    return queue_of(step_name) is not None
+def _is_receive(step_name: str) -> bool:
+    return _NAME_OF_RECEIVE.fullmatch(step_name) is not None

@@ -32,11 +32,6 @@ export async function interpret(body, { job, Retry, callChild, withLock, effects
       const send = () => signalSelf(name, numbered);
       await (in_step ? job.step(`send ${name}`, send) : send());
     },
-    async poll_queue({ name, hours }) {
-      for (const tick of ["first tick", "second tick"]) {
-        await Promise.race([job.receive(name), this.sleep({ name: tick, hours })]);
-      }
-    },
     async block({ name }) {
       const blocking = async () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, BLOCK_MS);
       await job.retrying({ attempts: 1, timeoutMs: 1 }).step(name, blocking);

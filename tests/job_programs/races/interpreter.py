@@ -57,10 +57,6 @@ class Interpreter:
         else:
             await self.signal_self(name, numbered)
 
-    async def poll_queue(self, name: str, hours: int) -> None:
-        for tick in ("first tick", "second tick"):
-            await first_of([self.job.areceive(name, None), self.sleep(tick, hours)], cancels=False)
-
     async def block(self, name: str) -> None:
         async def blocking() -> None:
             time.sleep(_BLOCK_S)  # noqa: ASYNC251 - the mistake

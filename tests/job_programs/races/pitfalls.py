@@ -9,28 +9,21 @@ from tests.job_programs.races.program import (
     block,
     hang,
     lock,
-    poll_queue,
     receive,
     send,
     step,
-    wait,
 )
 
 UNREAD = "without receiving"
-SECOND_READER = "in two calls at once"
 UNSTORED_SEND = "outside a step"
-OTHER_FORM = "has timed out waiting"
 BLOCKED_LOOP = "has exceeded the timeout"
-NEVER_BY_CHANCE = (SECOND_READER, UNSTORED_SEND, OTHER_FORM, BLOCKED_LOOP)
+NEVER_BY_CHANCE = (UNSTORED_SEND, BLOCKED_LOOP)
 """No other generated program may cause these. The loser of any race may leave signals unread."""
 
 _ITEM = send("item", numbered=True, in_step=True)
 _PITFALLS: list[tuple[list[Operation], str | None]] = [
     ([receive("item", 3), _ITEM], UNREAD),
-    ([poll_queue("item", 3)], SECOND_READER),
     ([send("item", numbered=True)], UNSTORED_SEND),
-    ([send("item", in_step=True), receive("item", 3)], OTHER_FORM),
-    ([_ITEM, wait("item", 3)], OTHER_FORM),
     ([block("block")], BLOCKED_LOOP),
     ([hang("account", under_lock=True), lock("account", step("refund"))], None),
 ]
@@ -39,7 +32,7 @@ _PITFALLS: list[tuple[list[Operation], str | None]] = [
 def with_pitfall(program: Program, seed: int) -> Program:
     """Consecutive seeds cycle through the pitfalls. Each runs beside the losers of the races before it."""
     operations, warning = _PITFALLS[seed % len(_PITFALLS)]
-    if warning in (UNREAD, SECOND_READER):
+    if warning == UNREAD:
         position = len(program.body)  # in the last run
     elif warning in (UNSTORED_SEND, None):
         position = 0  # beside another branch, timing would decide when a request or a lock call returns

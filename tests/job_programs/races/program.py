@@ -72,11 +72,6 @@ def send(name: str, *, numbered: bool = False, in_step: bool = False) -> Operati
     return {"op": "send", "name": name, "numbered": numbered, "in_step": in_step}
 
 
-def poll_queue(name: str, hours: int) -> Operation:
-    """Two races of a `receive` against a sleep, whose losers are not cancelled."""
-    return {"op": "poll_queue", "name": name, "hours": hours}
-
-
 def hang(name: str, *, under_lock: bool = False) -> Operation:
     """A step whose attempts all time out. Under the lock of its name, it stops only when that hold asks it to."""
     return {"op": "hang", "name": name, "under_lock": under_lock}

@@ -34,12 +34,12 @@ export class Admission {
   }
 
   /** Whether the run has stopped. Throws if it was interrupted, or could not store an earlier step. */
-  mustPark(kind: CallKind, name: string): boolean {
+  mustPark(kind: CallKind): boolean {
     const { suspension, owner, isOver } = this.run;
     if (suspension) return true;
     if (owner.interruption?.code === "job_cancelled") {
       if (kind === "cleanup" && !isOver) return false;
-      this.pitfalls.onCallSkipped(SCOPE_KINDS[kind], name);
+      this.pitfalls.onCallSkipped();
     }
     const error = owner.interruption ?? this.journal.failure;
     if (error) throw error;

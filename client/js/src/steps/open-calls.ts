@@ -54,7 +54,7 @@ export class OpenCalls {
           break;
         }
         if (now() >= dueAt) return undefined;
-        if (this.admission.mustPark("wait", pause.name)) break;
+        if (this.admission.mustPark("wait")) break;
         await this.suspend(pause);
       }
       step = this.outcomes.get(pause);
@@ -91,7 +91,7 @@ export class OpenCalls {
       () => this.pauses.length + this.lateSteps.length === 0,
       () => Infinity,
     );
-    if (this.admission.mustPark("sleep", scope.name) || scope.phaseOutcome) await this.run.park(scope);
+    if (this.admission.mustPark("sleep") || scope.phaseOutcome) await this.run.park(scope);
   }
 
   /** Waits for a condition, without a request. Until `endsAt`, it also waits for the other branches' work. */

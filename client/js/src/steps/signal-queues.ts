@@ -7,7 +7,7 @@ import type { Journal } from "./journal";
 
 const NAME_BYTES_MAX = 512;
 const NUMBERED_BYTES_MAX = 480;
-const NAME_OF_RECEIVE = /^(.+) \(receive \d+\)$/s;
+const NAME_OF_RECEIVE = /^.+ \(receive \d+\)$/s;
 const NUMBERED = /^(.+) #\d+$/s;
 
 /** A signal is taken only when its call returns, and calls return in the same order in every run. */
@@ -45,22 +45,6 @@ export class SignalQueues {
     if (!isReceive(name)) for (const signal of signals) this.awaitedDirectly.add(signal);
   }
 
-  /** For a wait that has timed out: a signal that it has missed, because only one of the two is numbered. */
-  otherForm(journal: Journal, wait: string, signals = [wait]): { name: string; isNumbered: boolean } | undefined {
-    const queue = NAME_OF_RECEIVE.exec(wait)?.[1];
-    if (queue) return this.isOverlooked(queue, journal) ? { name: queue, isNumbered: false } : undefined;
-    const name = signals
-      .map(queueName)
-      .find((name) => !this.calls.has(name) && this.isOverlooked(`${name} #1`, journal));
-    return name ? { name, isNumbered: true } : undefined;
-  }
-
-  /** Whether the job has this signal, and no run has waited for it. */
-  private isOverlooked(signal: string, journal: Journal): boolean {
-    if (!journal.signalNames.includes(signal) || this.awaitedDirectly.has(signal)) return false;
-    return journal.earlierWaits.every(({ name, signals = [name] }) => !signals.includes(signal));
-  }
-
   warnOfUnread(log: Logger, label: string, journal: Journal, loaded: string[]): void {
     const unread = new Map<string, number>();
     for (const signal of loaded) {
@@ -79,7 +63,7 @@ export class SignalQueues {
   }
 }
 
-export function isReceive(stepName: string): boolean {
+function isReceive(stepName: string): boolean {
   return NAME_OF_RECEIVE.test(stepName);
 }
 

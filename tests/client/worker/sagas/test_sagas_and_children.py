@@ -462,9 +462,7 @@ def test_refused_write_gives_an_error_that_no_step_compensates(
         sp.drain()
 
 
-def test_after_a_cancel_a_step_is_skipped_with_a_warning_and_a_cleanup_is_stored(
-    sp: SimpulFixture, caplog: Log
-) -> None:
+def test_after_a_cancel_a_step_is_skipped_and_a_cleanup_is_stored(sp: SimpulFixture) -> None:
     undone = Flaky(0)
     undo = sp.task("jobs")(undone.run)
 
@@ -479,4 +477,3 @@ def test_after_a_cancel_a_step_is_skipped_with_a_warning_and_a_cleanup_is_stored
     job = start(sp, body)
     sp.drain()
     assert (job.status().state, undone.calls) == ("cancelled", 1)
-    assert "its step 'release' did not run" in caplog.text

@@ -592,12 +592,8 @@ async def test_last_progress_is_stored_however_the_delivery_ends(sp: Simpul, enq
     assert job.status().progress == "awaiting approval"
 
 
-async def test_wait_that_returns_a_signal_again_warns_once(
-    sp: Simpul, enqueue: Enqueue, caplog: pytest.LogCaptureFixture
-) -> None:
+async def test_wait_does_not_consume_its_signal(sp: Simpul, enqueue: Enqueue) -> None:
     job = enqueue(sp, lambda: [current_job().wait_for_any(["yes", "no"], name=name).name for name in "abc"])
     job.signal("no")
     async with workers_of(sp):
         assert await result_of(job) == ["no"] * 3
-    (warning,) = warnings_of(job, caplog)
-    assert "got the signal 'no' in its wait 'a', and again in 'b'" in warning

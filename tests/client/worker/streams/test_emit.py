@@ -374,9 +374,7 @@ def test_output_is_cleared_if_a_hook_fails_the_attempt_and_the_next_emits_nothin
 
 
 @pytest.mark.parametrize("has_context", [False, True])
-def test_thread_that_emits_without_the_context_of_its_step_gets_a_warning(
-    sp: SimpulFixture, caplog: pytest.LogCaptureFixture, has_context: bool
-) -> None:
+def test_value_of_a_thread_belongs_to_a_step_only_with_its_context(sp: SimpulFixture, has_context: bool) -> None:
     def answer() -> None:
         context = copy_context() if has_context else Context()
         with ThreadPoolExecutor() as pool:
@@ -385,7 +383,6 @@ def test_thread_that_emits_without_the_context_of_its_step_gets_a_warning(
     job = sp.task("t", keep=60, name="talk")(lambda: current_job().step("s", answer)).enqueue()
     sp.drain()
     assert texts_of(items_of(job)) == {"s" if has_context else None: "a"}
-    assert len(warnings_of(job, caplog)) == (0 if has_context else 1)
 
 
 @pytest.mark.slow

@@ -77,16 +77,13 @@ def test_receive_that_timed_out_or_was_cancelled_takes_nothing(
     assert (job.result(), caplog.messages) == (ITEMS, [])
 
 
-def test_concurrent_receives_get_different_signals_with_a_warning(
-    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log
-) -> None:
+def test_concurrent_receives_get_different_signals(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
     job = start(sp, lambda job: asyncio.gather(*(job.areceive("item") for _ in ITEMS)), asp)
     for item in ITEMS:
         sp.drain()
         job.send("item", item)
     sp.drain()
-    assert job.result() == ITEMS
-    assert "receives 'item' in two calls at once" in caplog.text
+    assert (job.result(), caplog.messages) == (ITEMS, [])
 
 
 def test_job_that_returns_warns_of_unread_signals_unless_it_numbers_them_itself(sp: SimpulFixture, caplog: Log) -> None:

@@ -1,7 +1,6 @@
 """A program that loses or repeats signals keeps its behaviour, and gets a warning."""
 
 import asyncio
-from contextlib import suppress
 from typing import Any
 
 import pytest
@@ -79,12 +78,6 @@ def test_fault_during_the_check_for_unread_signals_keeps_the_result(
     assert ("could not check for unreceived signals" in caplog.text) == (fault == "outage")
 
 
-def test_second_receive_warns_before_a_signal_is_lost(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log) -> None:
-    start(sp, lambda job: asyncio.gather(job.areceive("item"), job.areceive("item")), asp)
-    sp.drain()
-    assert "receives 'item' in two calls at once" in caplog.text
-
-
 @pytest.mark.parametrize("place", ["before a sleep", "in a step", "after the last sleep"])
 def test_send_warns_only_if_a_replay_repeats_it(sp: SimpulFixture, caplog: Log, place: str) -> None:
     basket = sp.enqueue("baskets", "fill")
@@ -105,39 +98,3 @@ def test_send_warns_only_if_a_replay_repeats_it(sp: SimpulFixture, caplog: Log, 
     sp.drain()
     assert job.status().state == "done"
     assert ("sent 'item' outside a step" in caplog.text) == (place == "before a sleep")
-
-
-@pytest.mark.parametrize(
-    ("sender", "reader", "names"),
-    [("signal", "receive", "item"), ("send", "wait_for", "item"), ("send", "wait_for_any", ["end", "item"])],
-)
-def test_timeout_beside_an_unread_signal_of_the_other_form_warns(
-    sp: SimpulFixture, caplog: Log, sender: str, reader: str, names: object
-) -> None:
-    job = start(sp, lambda job: getattr(job, reader)(names, 60))
-    sp.drain()
-    assert getattr(job, sender)("item")
-    sp.advance(61)
-    with pytest.raises(TimeoutError):
-        sp.drain()
-    assert f"timed out waiting for 'item', although Job.{sender}() has sent" in caplog.text
-
-
-@pytest.mark.parametrize(
-    ("sender", "reader", "other"), [("signal", "wait_for", "receive"), ("send", "receive", "wait_for")]
-)
-def test_job_that_reads_both_forms_of_a_name_gets_no_warning(
-    sp: SimpulFixture, caplog: Log, sender: str, reader: str, other: str
-) -> None:
-    def read(job: RunningJob) -> Any:
-        with suppress(TimeoutError):
-            getattr(job, other)("item", 0)
-        return getattr(job, reader)("item")
-
-    job = start(sp, read)
-    sp.drain()
-    sp.advance(1)
-    sp.drain()
-    getattr(job, sender)("item", "tea")
-    sp.drain()
-    assert (job.result(0), caplog.messages) == ("tea", [])
