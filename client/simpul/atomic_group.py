@@ -21,13 +21,13 @@ from simpul.api_types import (
 )
 from simpul.common.arguments.argument_names import explains_arguments
 from simpul.common.arguments.require_list import require_list
-from simpul.common.payload import encode
+from simpul.common.payload import encode, encode_whole
 from simpul.common.seconds import Seconds, to_ms
 from simpul.lock.hold import Hold
 from simpul.queue.message import Delivered, Source
 from simpul.queue.publish_options import PublishOptions, outgoing, takes_publish_options
 from simpul.transport.call import Call, call
-from simpul.transport.non_finite import warn_if_not_finite
+from simpul.transport.non_finite import require_finite
 from simpul.transport.request_id import new_request_id
 from simpul.worker.checks.duplicate_ids import warn_of_own_id
 from simpul.worker.hooks import Hooks
@@ -97,7 +97,7 @@ class Group:
         self._operations.append(
             PutValue(
                 key=key,
-                value=msgspec.Raw(encode(value)),
+                value=msgspec.Raw(encode_whole(value)),
                 ttl_ms=None if ttl is None else to_ms(ttl),
                 if_version=if_version,
                 tags=require_list("tags", tags) or None,
@@ -108,7 +108,7 @@ class Group:
         """Add to an integer, with the arguments of `Simpul.increment`. Additions by other programs never conflict with
         this one.
         """
-        warn_if_not_finite("by", by)
+        require_finite("by", by)
         self._operations.append(
             IncrementValue(
                 key=key,

@@ -18,7 +18,7 @@ from simpul.api_types import ReleaseRequest, RenewRequest
 from simpul.blocking import Held, Simpul
 from simpul.common.clock import steady_s
 from simpul.common.name_template import fitted
-from simpul.common.seconds import Seconds, to_ms, to_seconds, warn_of_hours
+from simpul.common.seconds import Seconds, to_ms, to_seconds
 from simpul.common.warn_once import warn_once
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, OperationRefused, ScopeMissing, TokenStale
 from simpul.lock.hold import Hold
@@ -69,8 +69,6 @@ class Lock:
     ) -> None:
         self.name: Any = name
         self.timeout = to_seconds(timeout)
-        if isinstance(timeout, (int, float)) and timeout <= _LEASE_S_MAX:  # a longer one becomes a renewed short lease
-            warn_of_hours("timeout", timeout, "If this program dies, others wait that long for the lock.")
         self.sleep = to_seconds(sleep)
         self.blocking = blocking
         self.blocking_timeout = to_seconds(blocking_timeout)

@@ -7,16 +7,12 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, RateLimit, Retry, Simpul, Topic
+from simpul.common.exceptions.misfit_errors import is_marked_as_misfit
 from simpul.errors import FieldInvalid, FieldMissing
 
 from tests.client.either_client import done
 
 Use = Callable[[Any, str], Any]
-
-
-@pytest.fixture(autouse=True)
-def _nothing_was_logged(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("simpul.common.warn_once._subjects", {})
 
 
 def with_message(sp: Simpul, name: str, **options: Any) -> Topic:
@@ -87,24 +83,24 @@ async def test_refusal_of_nan_or_infinity_names_the_value(client, name, caplog, 
 
 
 def test_refusal_of_another_field_beside_infinity_keeps_its_message(sp, name):
-    with pytest.raises(FieldInvalid, match=r"^per: "):
-        sp.rate_limit(name(), limit=5, per=0, cost=math.inf)
+    with pytest.raises(FieldInvalid, match=r"^(limits\[0\]\.)?per"):
+        sp.rate_limits(name(), [RateLimit(5, per=0), RateLimit(5, per=1, cost=math.inf)])
 
 
 @pytest.mark.parametrize(
-    ("use", "result", "cause"),
+    ("use", "cause"),
     [
-        (lambda sp, key: sp.rate_limit(key, limit=5, per=60, cost=math.inf).remaining, 4, "cost=inf"),
-        (lambda sp, key: sp.increment(key, math.nan), 1, "by=nan"),
-        (lambda sp, key: sp.semaphore(key, limit=2, permits=math.inf).acquire().mode, "semaphore", "permits=inf"),
-        (lambda sp, key: with_message(sp, key, priority=math.inf).consume()[0].data, 1, "priority=inf"),
-        (lambda sp, key: sp.topic(key).configure(max_deliveries=math.inf), None, "max_deliveries=inf"),
+        (lambda sp, key: sp.rate_limit(key, limit=5, per=60, cost=math.inf), "cost: inf"),
+        (lambda sp, key: sp.rate_limit(key, limit=5, per=60, cost=math.nan, fail_open=True), "cost: nan"),
+        (lambda sp, key: sp.semaphore(key, limit=2, permits=math.inf), "permits: inf"),
+        (lambda sp, key: with_message(sp, key, priority=math.inf), "priority: inf"),
+        (lambda sp, key: sp.topic(key).schedule("nightly", 1, every=60, priority=-math.inf), "priority: -inf"),
     ],
 )
-def test_nan_or_infinity_that_becomes_the_default_warns_once(sp, name, caplog, *, use: Use, result, cause):
-    assert [use(sp, name()), use(sp, name())] == [result, result]
-    (warning,) = caplog.messages
-    assert warning.startswith(f"{cause} is not a finite number")
+def test_nan_or_infinity_is_refused_in_place_of_becoming_the_default(sp, name, use: Use, cause):
+    with pytest.raises(ValueError, match=f"^{cause} is not a finite number") as raised:
+        use(sp, name())
+    assert is_marked_as_misfit(raised.value)
 
 
 def test_infinity_removes_a_limit_of_a_topic_without_a_warning(sp, name, caplog):
@@ -115,17 +111,12 @@ def test_infinity_removes_a_limit_of_a_topic_without_a_warning(sp, name, caplog)
     assert caplog.messages == []
 
 
-def test_generator_function_as_on_lost_warns(sp, name, caplog):
-    def stop(_: object) -> Iterator[None]:
-        yield
-
-    sp.lock(name(), on_lost=stop)
-    assert "on_lost: stop() has a yield" in caplog.text
-
-
-def test_generator_function_as_on_skipped_warns(sp, name, caplog):
+def test_generator_function_as_a_callback_is_refused(sp, name):
     def report(_: object) -> Iterator[None]:
         yield
 
-    assert with_message(sp, name()).redrive(on_skipped=report) == 0
-    assert "on_skipped: report() has a yield" in caplog.text
+    with pytest.raises(TypeError, match=r"on_lost: report\(\) has a yield") as raised:
+        sp.lock(name(), on_lost=report)
+    assert is_marked_as_misfit(raised.value)
+    with pytest.raises(TypeError, match=r"on_skipped: report\(\) has a yield"):
+        with_message(sp, name()).redrive(on_skipped=report)

@@ -6,7 +6,6 @@ import socket
 import ssl
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import suppress
-from datetime import timedelta
 from pathlib import Path
 from threading import Thread
 from typing import Any
@@ -14,9 +13,7 @@ from typing import Any
 import pytest
 from simpul import AsyncSimpul, LockHeld, LockLost, NoAnswer, Retry, Simpul
 from simpul.cache import cache_calls
-from simpul.django.connection import client_at, options_of
 from simpul.errors import SubscriptionUnknown, TopicFull, TopicPaused
-from simpul.redis_lock import Lock as RedisLock
 
 from tests.client.lock.forced import end_hold
 from tests.harness.network.certificates import make_certificates
@@ -191,43 +188,11 @@ def test_value_of_the_wrong_type_is_refused_with_a_hint(use: Callable[[Simpul], 
 
 
 def test_probable_mistakes_are_logged(caplog: pytest.LogCaptureFixture) -> None:
-    with Simpul("http://127.0.0.1:1", timeout=5000) as sp:
-        sp.lock("a", ttl=30_000)
-        sp.semaphore("a", limit=3, ttl=86_400, max_hold=86_400)
-        sp.topic("a", concurrency=10).worker(print)
-        sp.topic("b", concurrency=10).worker(concurrency=1, visibility=60_000)(print)
-    timeout, ttl, concurrency, visibility = caplog.messages
-    assert timeout.startswith("timeout=5000 is in seconds, and more than an hour.")
-    assert ttl.startswith("ttl=30000 is in seconds, and more than an hour.")
-    assert concurrency.startswith("a: concurrency=10 of the topic limits all programs together.")
-    assert visibility.startswith("visibility=60000 is in seconds, and more than an hour.")
-
-
-@pytest.mark.parametrize(
-    "use",
-    [
-        lambda _, time: Simpul("http://127.0.0.1:1", timeout=time).close(),
-        lambda _, time: client_at("http://127.0.0.1:1", options_of({"timeout": time}, {})).close(),
-        lambda sp, time: sp.lock("a", ttl=time),
-        lambda sp, time: sp.locks("a", "b", ttl=time),
-        lambda sp, time: sp.semaphore("a", limit=2, ttl=time),
-        lambda sp, time: sp.locked("a", ttl=time),
-        lambda sp, time: RedisLock(sp, "a", timeout=time),
-        lambda sp, time: sp.topic(type(time).__name__).worker(visibility=time)(print),
-        lambda sp, time: sp.topic(type(time).__name__).bulk_worker(linger=time)(print),
-        lambda sp, time: sp.topic(type(time).__name__, visibility=time).worker(print),
-    ],
-)
-def test_long_time_as_a_number_is_logged_even_after_an_equal_timedelta(
-    caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch, use: Callable[[Simpul, Any], object]
-) -> None:
-    monkeypatch.setattr("simpul.common.warn_once._subjects", {})
     with Simpul("http://127.0.0.1:1") as sp:
-        use(sp, timedelta(hours=2))
-        assert caplog.messages == []
-        use(sp, 7200)
-    (warning,) = caplog.messages
-    assert re.match(r"\w+=7200(\.0)? is in seconds, and more than an hour", warning)
+        sp.topic("a", concurrency=10).worker(print)
+        sp.topic("b", concurrency=10).worker(concurrency=1)(print)
+    (concurrency,) = caplog.messages
+    assert concurrency.startswith("a: concurrency=10 of the topic limits all programs together.")
 
 
 async def test_blocking_client_in_async_code_points_to_the_async_client(sp: Simpul, name: Name) -> None:

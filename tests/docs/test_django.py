@@ -69,7 +69,7 @@ except simpul.SimpulError as error:
 @pytest.mark.slow
 def test_a_project_without_an_integration_may_test_against_its_own_node(tmp_path: Path, url: str) -> None:
     (tmp_path / "manage.py").write_text(CLIENT_ONLY.format(""))
-    assert manage(tmp_path, "test", SIMPUL_URL=url).count("Tests are sending requests to") == 1
+    assert manage(tmp_path, "test", SIMPUL_URL=url) == ""
     with Simpul(url) as sp:
         assert sp.get("tests", strong=True) == 2
 

@@ -337,22 +337,6 @@ test("rateLimits counts against all limits or none, sleeps for the latest, and i
   assert.ok((await waiting()).allowed && (await waiting()).allowed && now() - startedAt >= 100);
 });
 
-test("a rate limit that refuses an unlimited wait warns once", async (t) => {
-  const warnings = [];
-  const sp = new Simpul({ log: { warn: (message) => warnings.push(message) }, timeoutMs: HANG_MS });
-  t.after(() => sp.close());
-  const perMs = 20 * 24 * 3_600_000;
-  const reserve = () =>
-    sp.call("/cache/rate-limit", { key: "far", limit: 1, per_ms: perMs, reserve_within_ms: perMs + 1 });
-  await Promise.all(range(2).map(reserve));
-  const counts = [];
-  for (const waitMs of [1, Infinity, Infinity]) {
-    assert.equal((await sp.rateLimit("far", { limit: 1, perMs, waitMs })).allowed, false);
-    counts.push(warnings.filter((message) => message.includes("waitMs: Infinity")).length);
-  }
-  assert.deepEqual(counts, [0, 1, 1]);
-});
-
 test("a rate limit admits its limit to concurrent callers, and counts a request id once", async () => {
   const hourly = { limit: 3, perMs: 3_600_000 };
   const verdicts = await Promise.all(range(5).map(() => sp.rateLimit("api:ada", hourly)));

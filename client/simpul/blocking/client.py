@@ -22,7 +22,7 @@ from simpul.common.arguments.require_list import NameOrNames, flattened
 
 from simpul.common.payload import Data
 from simpul.common.seconds import Seconds, to_seconds
-from simpul.lock.options import LockOptions, OnLost, ttl_seconds
+from simpul.lock.options import LockOptions, OnLost
 from simpul.queue import schedules, topic_admin
 from simpul.queue.publish_options import JobOptions, checked
 from simpul.queue.publish_span import traced_headers
@@ -32,7 +32,7 @@ from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
 from simpul.queue.topic_settings import TopicSettings
 from simpul.tasks.functions import TaskCall, call_by_name, require_bool
 from simpul.tasks.jobs import require_topic_name
-from simpul.transport.non_finite import warn_if_not_finite
+from simpul.transport.non_finite import require_finite
 
 
 @explains_arguments
@@ -81,7 +81,7 @@ class Simpul(CacheClient):
         options = LockOptions(
             (name,),
             owner=owner,
-            ttl=ttl_seconds(ttl, max_hold),
+            ttl=to_seconds(ttl),
             wait=to_seconds(wait),
             shared=shared,
             reentrant=reentrant,
@@ -107,7 +107,7 @@ class Simpul(CacheClient):
         options = LockOptions(
             flattened(names),
             owner=owner,
-            ttl=ttl_seconds(ttl),
+            ttl=to_seconds(ttl),
             wait=to_seconds(wait),
             shared=shared,
             on_lost=on_lost,
@@ -131,11 +131,11 @@ class Simpul(CacheClient):
         If `max_hold` is as long as `ttl`, the hold is not renewed. So `limit=5, ttl=1, max_hold=1` without a release
         lets five holders begin in each second.
         """
-        warn_if_not_finite("permits", permits)
+        require_finite("permits", permits)
         options = LockOptions(
             (name,),
             owner=owner,
-            ttl=ttl_seconds(ttl, max_hold),
+            ttl=to_seconds(ttl),
             wait=to_seconds(wait),
             limit=limit,
             permits=permits,
@@ -158,7 +158,7 @@ class Simpul(CacheClient):
 
         With `reentrant`, the function may call itself. Put this decorator below that of a task or a worker.
         """
-        options = LockOptions((name,), ttl=ttl_seconds(ttl), wait=to_seconds(wait), shared=shared, reentrant=reentrant)
+        options = LockOptions((name,), ttl=to_seconds(ttl), wait=to_seconds(wait), shared=shared, reentrant=reentrant)
         return locked(self, name, options)
 
     @overload

@@ -77,7 +77,6 @@ class Held(Hold):
         the lock.
         """
         if self._is_of_parent:
-            self._warn_of_release_in_child()
             return
         self._timers.cancel(self._renewal_timer, self._end_timer)
         request, timeout_s = self._begin_release(self._client._timeout_s)

@@ -7,7 +7,6 @@ has lost it, must not end somebody else's hold.
 
 from __future__ import annotations
 
-import logging
 from contextvars import ContextVar
 from typing import Generic
 from weakref import WeakSet
@@ -16,7 +15,6 @@ from simpul.lock.blocks import AnyHold
 
 _LOST_MAX = 100
 """The most lost holds that are remembered for their `release()`, which a program may never call."""
-_log = logging.getLogger("simpul")
 
 
 class Caller:
@@ -45,7 +43,6 @@ class Acquired(Generic[AnyHold]):
         self._without_hold: WeakSet[Caller] = WeakSet()
         """Callers whose last `acquire()` has given them no hold."""
         self._former_holders: WeakSet[Caller] = WeakSet()
-        self._has_warned = False
 
     def begin_acquire(self, caller: Caller) -> None:
         """Mark the caller as having no hold until `add` is called.
@@ -89,25 +86,10 @@ class Acquired(Generic[AnyHold]):
         if lost or len(holds) > 1 or has_blocks:
             return lost
         if caller in self._former_holders:
-            self._report_second_release(holds[0])
+            # This may be a second `release()` by mistake, so the holder is notified. The hold still ends, because a
+            # correct program looks the same if it passes holds between pool threads.
+            holds[0]._on_foreign_release()
         return holds[0]
-
-    def _report_second_release(self, held: AnyHold) -> None:
-        """Warn that a caller whose own hold has ended is releasing another caller's hold.
-
-        That may be a second `release()` by mistake. The hold still ends, because a correct program looks the same if it
-        passes holds between pool threads.
-        """
-        held._on_foreign_release()
-        if not self._has_warned:
-            self._has_warned = True
-            _log.warning(
-                "%s: release() ends the hold of %s, because its caller's own hold has already ended. If that was a "
-                "second release, the other's work is now unprotected. Use `held = lock.acquire()` and "
-                "`held.release()`, which ends only that hold. This is logged once.",
-                " and ".join(held.names),
-                held.owner,
-            )
 
     def _unreleased(self) -> list[AnyHold]:
         return [held for held in [*self._holds] if not held._is_released]

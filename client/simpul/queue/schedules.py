@@ -14,7 +14,7 @@ import msgspec
 from simpul import api_types
 from simpul.api_types import Scheduled, ScheduleRequest, Unscheduled, UnscheduleRequest
 from simpul.common.moment import moment
-from simpul.common.payload import encode
+from simpul.common.payload import encode_whole
 from simpul.common.payload.unfit_items import raising_item, value_or_error
 from simpul.common.payload.values import notes_of
 from simpul.common.seconds import to_ms
@@ -22,7 +22,7 @@ from simpul.common.warn_once import warn_once
 from simpul.errors import FieldInvalid, ScopeMissing
 from simpul.queue.cron import normalised
 from simpul.transport.call import Call, Flow, call, read
-from simpul.transport.non_finite import warn_if_not_finite
+from simpul.transport.non_finite import require_finite
 from simpul.transport.request_id import new_request_id
 
 Missed = Literal["once", "skip", "all"]
@@ -108,11 +108,11 @@ def request(
     headers: Mapping[str, str] | None = None,
     coalesce: bool = False,
 ) -> ScheduleRequest:
-    warn_if_not_finite("priority", priority)
+    require_finite("priority", priority)
     return ScheduleRequest(
         topic=topic,
         name=name,
-        data=msgspec.Raw(encode(data)),
+        data=msgspec.Raw(encode_whole(data)),
         notes=notes_of(data),
         cron=cron,
         every_ms=None if every is None else to_ms(every),

@@ -7,7 +7,8 @@ from __future__ import annotations
 
 from simpul.common.exceptions.error_chain import error_chain
 from simpul.common.exceptions.misfit_errors import is_marked_as_misfit
-from simpul.common.payload.notes import ValueChanged, is_value_refusal
+from simpul.common.payload.notes import is_value_refusal
+from simpul.common.payload.value_changed import ValueChanged
 from simpul.errors import ExpiresBeforeDue, SubscriptionRequired, TopicHasConsumers
 from simpul.queue.failure import Reject, described, stored_failure_in
 

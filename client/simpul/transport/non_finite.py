@@ -1,7 +1,7 @@
-"""Explains NaN and infinity in the fields of a request.
+"""Refuses or explains NaN and infinity in the fields of a request.
 
 JSON has neither, so they are sent as null. A node then refuses the request for a reason that hides the cause, or uses
-the field's default. The request is still sent, because that default may be what the program relies on.
+the field's default.
 """
 
 from __future__ import annotations
@@ -12,8 +12,15 @@ from collections.abc import Iterator
 
 import msgspec
 
+from simpul.common.exceptions.misfit_errors import as_misfit
 from simpul.common.warn_once import warn_once
 from simpul.error import SimpulError
+
+
+def require_finite(argument: str, value: object) -> None:
+    """Checks an integer argument for which a node would take null as the default. Raises ValueError."""
+    if _is_not_finite(value):
+        raise as_misfit(ValueError(f"{argument}: {value} is not a finite number. Pass an integer, or leave it out."))
 
 
 def warn_if_not_finite(argument: str, value: object) -> None:

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-import logging
 import os
 import sys
 from collections.abc import Sequence
 from contextvars import ContextVar
-from functools import cache
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
@@ -28,20 +26,16 @@ _DJANGO_ADVICE = (
     'Set TEST_RUNNER = "simpul.django.testing.Runner", or let the test inherit from SimpulMixin of that module. '
     f"With {GUARD}={ALLOWED}, tests may use these nodes."
 )
-_log = logging.getLogger("simpul")
 
 
 def require_fixture(urls: Sequence[str]) -> None:
     """Raises SimpulError in a test without a test server, and while the modules of tests are imported.
 
-    Django's tests get only a warning if the project uses neither integration: such projects predate the guard.
+    A Django project that uses neither integration has no test server, so its tests may use its own nodes.
     """
     guard = os.environ.get(GUARD)
-    if not guard and (_IS_DJANGO_TEST_COMMAND or _is_django_set_up_for_tests()):
-        if _uses_integration():
-            guard = _DJANGO
-        else:
-            _warn_once(", ".join(urls))
+    if not guard and (_IS_DJANGO_TEST_COMMAND or _is_django_set_up_for_tests()) and _uses_integration():
+        guard = _DJANGO
     if not guard or guard == ALLOWED or urls == getattr(redirected_to.get(), "urls", None):
         return
     raise SimpulError(
@@ -50,11 +44,6 @@ def require_fixture(urls: Sequence[str]) -> None:
         if guard == _DJANGO
         else "Let the test take the fixture `simpul`, or mark it with simpul_real if it may use these nodes.",
     )
-
-
-@cache
-def _warn_once(urls: str) -> None:
-    _log.warning("Tests are sending requests to %s. Make sure that this is not production. %s", urls, _DJANGO_ADVICE)
 
 
 def _uses_integration() -> bool:

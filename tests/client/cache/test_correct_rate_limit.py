@@ -89,24 +89,10 @@ def aged(receipt):
     return json.dumps(fields | {"admitted_ms": fields["admitted_ms"] - 660_000})
 
 
-@pytest.mark.parametrize(
-    ("per", "is_late", "cost", "applied", "warnings"),
-    [
-        (DAY_S, True, 100, 0, 1),
-        (600, True, 100, 0, 0),
-        (DAY_S, True, 400, 0, 0),
-        (DAY_S, True, 500, 100, 0),
-        (DAY_S, False, 100, -300, 0),
-    ],
-)
-async def test_late_refund_in_a_long_window_warns_once(
-    client, name, *, per, is_late, cost, applied, warnings, caplog, monkeypatch
-):
-    monkeypatch.setattr("simpul.common.warn_once._subjects", {})
-    for _ in range(2):
-        receipt = (await done(client.rate_limit(name(), limit=1000, per=per, cost=400))).receipt
-        assert await done(client.correct_rate_limit(aged(receipt) if is_late else receipt, cost=cost)) == applied
-    assert caplog.text.count("refunded nothing") == warnings
+@pytest.mark.parametrize(("is_late", "cost", "applied"), [(True, 100, 0), (True, 500, 100), (False, 100, -300)])
+async def test_late_correction_counts_a_higher_cost_and_refunds_nothing(client, name, *, is_late, cost, applied):
+    receipt = (await done(client.rate_limit(name(), limit=1000, per=DAY_S, cost=400))).receipt
+    assert await done(client.correct_rate_limit(aged(receipt) if is_late else receipt, cost=cost)) == applied
 
 
 def test_mistaken_correction_is_explained_and_changes_nothing(sp, name):
@@ -151,8 +137,7 @@ def test_typescript_corrects_costs_and_shares_receipts_with_python(sp, name, url
         import assert from "node:assert/strict";
         const { Simpul } = await import("./dist/index.js");
         const [urls, key, name, perMs, fromPython] = JSON.parse(process.argv[1]);
-        const warnings = [];
-        const sp = new Simpul({ urls, log: { warn: (message) => warnings.push(message) } });
+        const sp = new Simpul({ urls });
         assert.equal(await sp.correctRateLimit(fromPython, { cost: 100, name }), -300);
         const single = await sp.rateLimit(key, { limit: 10, perMs });
         assert.deepEqual(single, { allowed: true, remaining: 8, retryAfterMs: 0 });
@@ -174,12 +159,9 @@ def test_typescript_corrects_costs_and_shares_receipts_with_python(sp, name, url
         ]) {
           await assert.rejects(sp.correctRateLimit(receipt, options), message);
         }
-        for (const [index, [perMs, cost, count]] of [[6e5, 1, 0], [7e5, 5, 0], [7e5, 1, 1], [7e5, 1, 1]].entries()) {
-          const receipt = JSON.parse((await sp.rateLimit(key + index, { limit: 10, perMs, cost: 5 })).receipt);
-          receipt.admitted_ms -= 660_000;
-          assert.equal(await sp.correctRateLimit(JSON.stringify(receipt), { cost }), 0);
-          assert.equal(warnings.filter((line) => line.includes("refunded nothing")).length, count);
-        }
+        const late = JSON.parse((await sp.rateLimit(`${key} late`, { limit: 10, perMs, cost: 5 })).receipt);
+        late.admitted_ms -= 660_000;
+        assert.equal(await sp.correctRateLimit(JSON.stringify(late), { cost: 1 }), 0);
         for (const name of [null, new Date(0)]) {
           const { receipt } = await sp.rateLimits(`${key} names`, [{ limit: 10, perMs, name }]);
           assert.equal(await sp.correctRateLimit(receipt, { cost: 0, name }), -1);

@@ -81,13 +81,11 @@ def test_a_call_takes_one_to_eight_limits(sp: Simpul, name: Callable[[], str]) -
             sp.rate_limits(name(), refused)
 
 
-def test_only_the_refusal_of_an_unlimited_wait_is_logged_once(sp: Simpul, name, slept_days, caplog) -> None:
+def test_unlimited_wait_is_refused_beyond_31_days(sp: Simpul, name, slept_days) -> None:
     first, second = name(), name()
-    calls = [(None, True, 0), (None, True, 0), (1, False, 0), (None, False, 2), (None, False, 2)]
-    for wait, allowed, warnings in calls:
-        assert sp.rate_limit(first, limit=1, per=20 * DAY_S, wait=wait).allowed is allowed
-        assert sp.rate_limits(second, [RateLimit(1, per=20 * DAY_S)], wait=wait).allowed is allowed
-        assert caplog.text.count("refused a call with wait=None") == warnings
+    for allowed in (True, True, False):
+        assert sp.rate_limit(first, limit=1, per=20 * DAY_S, wait=None).allowed is allowed
+        assert sp.rate_limits(second, [RateLimit(1, per=20 * DAY_S)], wait=None).allowed is allowed
 
 
 async def test_waiting_call_sleeps_until_its_reservation_and_a_reset_forgets_it(client, name, slept_days) -> None:

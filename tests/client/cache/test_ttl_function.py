@@ -30,8 +30,8 @@ async def test_get_or_put_stores_a_value_for_the_time_that_it_names(client, name
     assert round(await done(client.ttl(key)) / 3600) == 5
 
 
-@pytest.mark.parametrize(("ttl_of_empty", "kept", "warnings"), [(0, ["row"], 1), (600, [], 0)])
-async def test_ttl_of_zero_keeps_the_stale_value_with_one_warning(asp, name, caplog, *, ttl_of_empty, kept, warnings):
+@pytest.mark.parametrize(("ttl_of_empty", "kept"), [(0, ["row"]), (600, [])])
+async def test_ttl_of_zero_keeps_the_stale_value(asp, name, ttl_of_empty, kept):
     results = [["row"], [], []]
 
     @asp.cached(name(), ttl=lambda rows: 0.001 if rows else ttl_of_empty, stale=600)
@@ -44,7 +44,6 @@ async def test_ttl_of_zero_keeps_the_stale_value_with_one_warning(asp, name, cap
     for _ in range(2):
         await eventually(is_empty, "a refresh")
     assert await load() == kept  # without a further result, the function fails
-    assert caplog.text.count("return a short ttl") == warnings
 
 
 async def test_result_is_stored_for_the_time_that_it_names(client, name):

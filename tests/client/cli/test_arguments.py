@@ -60,13 +60,6 @@ def test_negative_numbers_mix_with_options(line: str, expected: dict[str, Any]) 
     assert parameters_of(line).items() >= expected.items()
 
 
-def test_long_ttl_of_a_lock_warns_only_without_a_unit(caplog: pytest.LogCaptureFixture) -> None:
-    assert parameters_of("lock r --ttl 7213s true")["ttl"] == 7213
-    assert caplog.messages == []
-    assert parameters_of("lock r --ttl 7213 true")["ttl"] == 7213
-    assert "ttl=7213.0 is in seconds, and more than an hour." in caplog.text
-
-
 @pytest.mark.parametrize(
     ("line", "error"),
     [

@@ -318,21 +318,21 @@ def test_suggested_resume_of_publishing_keeps_deliveries_paused(sp: Simpul, name
 
 
 @pytest.mark.parametrize(
-    ("words", "code"),
+    "words",
     [
-        ("cancel --key a --key b", 2),
-        ("rerun --step s --key=a --key=b", 2),
-        ("rerun --step s --search a --search b", 1),
-        ("redrive --reason a --reason b", 0),
-        ("purge --yes --state ready --state dead", 0),
-        ("search --key a --key b", 0),
+        "cancel --key a --key b",
+        "rerun --step s --key=a --key=b",
+        "rerun --step s --search a --search b",
+        "redrive --reason a --reason b",
+        "purge --yes --state dead --state ready",
+        "search --key a --key b",
     ],
 )
-def test_repeated_selector_is_refused_or_reported(sp: Simpul, name, words: str, code: int) -> None:
+def test_repeated_selector_is_refused(sp: Simpul, name, words: str) -> None:
     topic = sp.topic(name())
     for key in "ab":
         topic.publish(1, key=key)
-    assert "is given 2 times" in queue(*words.split(), topic.name, code=code).stderr
+    assert "is given 2 times" in queue(*words.split(), topic.name, code=2).stderr
     assert topic.status().ready == 2
     assert "is given" not in queue("cancel", topic.name, "--key", "a", "--key", "a").stderr
 

@@ -1,11 +1,12 @@
-"""`publish` and `put` take any model. A reader that loses a field through its alias logs the field's name."""
+"""`publish` and `put` take any model. A reader raises in place of losing a field through its alias."""
 
-from typing import Any
+from typing import Annotated, Any
 
 import pydantic
 import pytest
-from pydantic import AliasChoices, BaseModel, ConfigDict, Field
-from simpul.common.payload import alias_loss, decode, encode
+from pydantic import AfterValidator, AliasChoices, BaseModel, ConfigDict, Field
+from simpul.common.exceptions.misfit_errors import is_marked_as_misfit
+from simpul.common.payload import decode, encode
 
 
 class Payment(BaseModel):
@@ -32,9 +33,14 @@ class Symmetric(BaseModel):
     three: int = Field(0, validation_alias=AliasChoices("3", "Three"), serialization_alias="Three")
 
 
-@pytest.fixture(autouse=True)
-def nothing_warned(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(alias_loss, "_warned", set())
+class Price(BaseModel):
+    amount: Annotated[int, AfterValidator(abs)]
+
+
+class Invoice(BaseModel):
+    payment: Payment = Payment()
+    total: ReadByAlias = ReadByAlias.model_validate({})
+    price: Price | None = None
 
 
 @pytest.mark.parametrize(
@@ -46,13 +52,27 @@ def nothing_warned(monkeypatch: pytest.MonkeyPatch) -> None:
         (Order | Payment, Payment(amount=5), "Payment.amount"),
         (ReadByAlias, ReadByAlias.model_validate({"amountCents": 5}), "ReadByAlias.amount"),
         (AliasedDataclass, AliasedDataclass(amountCents=5), "AliasedDataclass.amount"),
-        (Payment, Payment(), None),
-        (Symmetric, Symmetric.model_validate({"One": 1, "Two": 2, "3": 3}), None),
     ],
 )
-def test_field_that_is_lost_through_its_alias_is_named_once(
-    kind: Any, value: Any, field: str | None, caplog: pytest.LogCaptureFixture
-) -> None:
-    for _ in range(2):
-        assert (decode(encode(value), kind) == value) == (field is None)
-    assert [message.split()[0] for message in caplog.messages] == ([field] if field else [])
+def test_field_that_would_be_lost_through_its_alias_raises(kind: Any, value: Any, field: str) -> None:
+    with pytest.raises(ValueError, match=f"^{field} would lose its value") as raised:
+        decode(encode(value), kind)
+    assert is_marked_as_misfit(raised.value)
+
+
+@pytest.mark.parametrize("value", [Payment(), Symmetric.model_validate({"One": 1, "Two": 2, "3": 3})])
+def test_aliased_field_that_keeps_its_value_is_read(value: BaseModel) -> None:
+    assert decode(encode(value), type(value)) == value
+
+
+@pytest.mark.parametrize(
+    "data",
+    [
+        {"total": {"amount": "12.00", "amountCents": 1200}},
+        {"payment": {"amount": 5}},
+        {"tax": {"amountCents": 7}},
+        {"price": {"amount": -3}},
+    ],
+)
+def test_foreign_json_with_the_written_name_of_a_field_is_read(data: dict[str, Any]) -> None:
+    assert decode(encode(data), Invoice) == Invoice.model_validate(data)

@@ -1,6 +1,5 @@
 """What names are made of: keys of cached results, names of locks, and periods of `once`."""
 
-import logging
 from collections import OrderedDict, defaultdict
 from dataclasses import InitVar, dataclass, field
 from datetime import UTC, date, datetime, time
@@ -227,16 +226,12 @@ def test_results_with_long_or_odd_keys_and_tags_are_cached(sp: Simpul, name) -> 
     assert [sp.invalidate(tag=f"{prefix}:{text}") for text in texts] == [1, 1]
 
 
-def test_the_name_of_a_lock_is_that_of_an_f_string_in_every_process(rows, caplog) -> None:
+def test_the_name_of_a_lock_is_that_of_an_f_string_in_every_process(rows) -> None:
     """With another name, it would not exclude `lock(f"order:{value}")`, nor a program of an earlier release."""
     template = NameTemplate("order:{value}", lambda value: None)
     assert template.fill(({8, 0},), {}) == template.fill(({0, 8},), {}) == "order:{0, 8}"
     assert template.fill((frozenset([8, 0]),), {}) == "order:frozenset({0, 8})"
-    assert not caplog.messages
     assert [template.fill((row,), {}) for row in rows] == ["order:Ann Lee"] * 3
-    ((_, level, said),) = caplog.record_tuples
-    assert level == logging.WARNING
-    assert "the text of a Customer, which may change" in said
 
 
 def test_work_is_done_once_for_each_row_and_each_long_period(sp: Simpul, name, rows) -> None:

@@ -11,8 +11,9 @@ from uuid import UUID, uuid4
 import pytest
 from pydantic import BaseModel, PastDate, field_validator, model_validator
 from simpul import AsyncSimpul, Simpul, current_job
+from simpul.common.exceptions.misfit_errors import is_marked_as_misfit
 from simpul.common.payload import decode, encode, orm_rows
-from simpul.common.payload.notes import ValueChanged
+from simpul.common.payload.value_changed import ValueChanged
 from simpul.common.payload.values import pack, unpack
 from sqlalchemy import JSON, Float, StaticPool, String, inspect
 from sqlalchemy.orm import DeclarativeBase, Mapped, MappedAsDataclass, defer, mapped_column
@@ -108,7 +109,6 @@ SHAPES = pytest.mark.parametrize(
 
 @pytest.fixture
 def session() -> Iterator[Session]:
-    orm_rows._warn_once.cache_clear()
     engine = create_engine("sqlite://", poolclass=StaticPool, connect_args={"check_same_thread": False})
     for base in (SQLModel, Base):
         base.metadata.create_all(engine)
@@ -227,11 +227,35 @@ def test_converted_row_can_be_merged_into_a_session(session) -> None:
     assert not session.is_modified(merged)
 
 
-def test_loaded_relationship_is_left_out_with_a_warning(session, caplog) -> None:
+def test_loaded_relationship_is_left_out(session) -> None:
     row = session.get(Product, 1)
     assert row.maker is not None
     assert decode(encode(Page(items=[row])), Page).items[0].maker is None
-    assert ["Product.maker" in message for message in caplog.messages] == [True]
+
+
+@pytest.mark.parametrize(
+    "send",
+    [
+        lambda sp, key, row: sp.topic(key).publish(row),
+        lambda sp, key, row: sp.topic(key).publish_many([{"page": Page(items=[row])}]),
+        lambda sp, key, row: sp.topic(key).schedule("nightly", row, every=60),
+        lambda sp, key, row: sp.job(key, "order").signal("paid", row),
+    ],
+)
+def test_committed_row_is_refused_in_place_of_arriving_with_defaults(sp, name, session, send) -> None:
+    session.add(row := Product(price=PRICE))
+    session.commit()
+    with pytest.raises(TypeError, match=r"Product has expired .*price.*session\.refresh") as raised:
+        send(sp, name(), row)
+    assert is_marked_as_misfit(raised.value)
+
+
+def test_committed_row_in_an_untyped_result_is_encoded_with_a_warning(session, caplog, monkeypatch) -> None:
+    monkeypatch.setattr("simpul.common.warn_once._subjects", {})
+    session.add(row := Product(price=PRICE))
+    session.commit()
+    assert [encode(row), encode([row])] == [b"{}", b"[{}]"]
+    assert ["session.refresh" in message for message in caplog.messages] == [True]
 
 
 def test_refusal_of_a_committed_argument_says_refresh(sp, name, session) -> None:

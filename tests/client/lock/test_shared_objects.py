@@ -20,7 +20,7 @@ async def in_other_caller(client, function):
         return thread.submit(function).result()
 
 
-async def test_second_release_that_ends_the_hold_of_another_caller_sets_lost_and_warns_once(client, name, caplog):
+async def test_second_release_that_ends_the_hold_of_another_caller_sets_lost(client, name):
     lock = client.lock(name())
     for _ in range(2):
         await done(lock.acquire())
@@ -31,28 +31,22 @@ async def test_second_release_that_ends_the_hold_of_another_caller_sets_lost_and
         assert not isinstance(client, Simpul) or held.lost.is_set()
         with pytest.raises(LockLost):
             held.check()
-    assert ["held.release()" in message for message in caplog.messages] == [True]
 
 
-async def test_hand_over_to_a_caller_that_never_acquires_is_no_loss(client, name, caplog):
+async def test_hand_over_to_a_caller_that_never_acquires_is_no_loss(client, name):
     lock = client.lock(name())
     for _ in range(2):
         held = await in_other_caller(client, lock.acquire)
         await done(lock.release())
         assert not isinstance(client, Simpul) or not held.lost.is_set()
-    assert not caplog.messages
 
 
-async def test_second_permit_of_one_caller_names_permits_before_owner(client, name, caplog):
+async def test_second_permit_of_one_caller_names_permits_before_owner(client, name):
     semaphore = client.semaphore(resource := name(), limit=3, wait=0)
     await done((await done(semaphore.acquire())).release())
     holds = [await done(semaphore.acquire()), await done(client.semaphore(resource, limit=3, owner="job").acquire())]
-    assert not caplog.messages
-    for _ in range(2):
-        with pytest.raises(LockHeld, match=r"permits=2.*owner="):
-            await done(semaphore.acquire())
-    (warning,) = caplog.messages
-    assert warning.index("permits=2") < warning.index("owner=")
+    with pytest.raises(LockHeld, match=r"permits=2.*owner="):
+        await done(semaphore.acquire())
     for held in holds:
         await done(held.release())
     both = await done(client.semaphore(resource, limit=2, permits=2, wait=0).acquire())

@@ -18,7 +18,7 @@ EXPECTED = {
     "snapshots_after_import": ("1 locked 2", ""),
     "snapshots_after_use_and_close": ("1 locked 2", ""),
     "snapshots_of_async_client": ("1 locked 2", ""),
-    "release_in_child": ("not-held-here", "does nothing here"),
+    "release_in_child": ("not-held-here", ""),
     "release_after_os_fork": ("not-held-here", ""),
     "ack_in_child": ("0", ""),
     "connects_in_child": ("connect connect 1 1 1", ""),

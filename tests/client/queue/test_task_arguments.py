@@ -47,7 +47,7 @@ def upload():
     [
         ([None, Login(password="x")], {}, r"logins\[0\]\.password is a secret"),
         ([Site({"a": [Login(), Login(password="x")]})], {}, r"site\.logins\['a'\]\[1\]\.password is a secret"),
-        ([None, Login(port=2222)], {}, r"logins\[0\]\.port would arrive with another value.* alias"),
+        ([None, Login(port=2222)], {}, r"logins: Login\.port would lose its value.* alias"),
         (
             [],
             {"days": [date(2031, 5, 1)]},

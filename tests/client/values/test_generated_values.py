@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from simpul import JobPending, Reject, current_job
-from simpul.common.payload.notes import ValueChanged
+from simpul.common.payload.value_changed import ValueChanged
 from simpul.common.payload.values import pack, unpack
 from simpul.sqlalchemy import Outbox
 from simpul.testing import SimpulFixture

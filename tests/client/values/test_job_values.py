@@ -14,7 +14,7 @@ import pytest
 from pydantic import AfterValidator, BaseModel
 from simpul import Simpul, Task
 from simpul.common.payload import encode
-from simpul.common.payload.notes import ValueChanged
+from simpul.common.payload.value_changed import ValueChanged
 from simpul.common.payload.values import notes_of, pack_result
 from simpul.tasks.functions import TaskFunction, _decode_call, call_by_name
 from simpul.testing import SimpulFixture

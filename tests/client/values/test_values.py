@@ -30,7 +30,8 @@ from pydantic import (
     model_validator,
 )
 from simpul.common.payload import encode
-from simpul.common.payload.notes import ValueChanged, is_value_refusal
+from simpul.common.payload.notes import is_value_refusal
+from simpul.common.payload.value_changed import ValueChanged
 from simpul.common.payload.values import pack, pack_result, unpack, unpack_result
 
 ROME = ZoneInfo("Europe/Rome")
@@ -304,7 +305,7 @@ PriceInCents.__name__ = "Price"
         (Price, Price(cents=12), r"value\.cents would arrive with another value", PriceInCents),
         (list[Price], [Price(cents=0), Price(cents=1)], r"value\[1\]\.cents would", list[PriceInCents]),
         (Taxed, Taxed(1, 100), r"value\.total would arrive with another value", None),
-        (Aliased, Aliased(amount=5), r"value\.amount would arrive with another value", None),
+        (Aliased, Aliased(amount=5), r".*Aliased\.amount would lose its value", None),
         (None, Decimal("9.90"), "value would arrive as str instead of Decimal", Decimal),
         (None, b"abc", "value would arrive as str instead of bytes", bytes),
         (dict, {7: 12}, "a key of value would arrive as str instead of int", dict[int, int]),

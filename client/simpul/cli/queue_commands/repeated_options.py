@@ -1,17 +1,14 @@
-"""Reports an option that selects jobs and is given several times, because click keeps only its last value."""
+"""Refuses an option that selects jobs and is given several times, because click keeps only its last value."""
 
 from __future__ import annotations
 
 import click
 
 from simpul.cli.negative_numbers import program_position_of, value_counts_of
-from simpul.cli.output import echo
 
 _SELECTORS = frozenset(
     ("--group", "--key", "--only", "--reason", "--search", "--state", "--step", "--stored-before", "--subscription")
 )
-_REFUSED = {("cancel", "--key"), ("rerun", "--key")}
-"""The others only warn, because a script may override the option of an alias."""
 
 
 def check_repeated_selectors(context: click.Context, words: list[str]) -> None:
@@ -19,12 +16,9 @@ def check_repeated_selectors(context: click.Context, words: list[str]) -> None:
     if context.command.name == "publish":  # its --key selects nothing
         return
     for option, values in _values_by_option(context.command, words).items():
-        if option not in _SELECTORS or len(set(values)) == 1:
-            continue
-        advice = "Run the command once for each value"
-        if (context.command.name, option) in _REFUSED:
-            raise click.UsageError(f"{option} is given {len(values)} times, and takes one value. {advice}", context)
-        echo(f"simpul: {option} is given {len(values)} times, and only {values[-1]!r} counts. {advice}", err=True)
+        if option in _SELECTORS and len(set(values)) > 1:
+            problem = f"{option} is given {len(values)} times, and takes one value"
+            raise click.UsageError(f"{problem}. Run the command once for each value", context)
 
 
 def _values_by_option(command: click.Command, words: list[str]) -> dict[str, list[str]]:

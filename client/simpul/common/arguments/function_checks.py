@@ -8,11 +8,10 @@ import sys
 from collections.abc import Callable, Iterator
 from contextlib import AsyncContextDecorator, ContextDecorator
 from functools import partial
-from types import AsyncGeneratorType, FrameType, GeneratorType
+from types import AsyncGeneratorType, GeneratorType
 from typing import Any, TypeVar
 
 from simpul.common.exceptions.misfit_errors import as_misfit
-from simpul.common.warn_once import warn_once
 
 if sys.version_info >= (3, 14):
     import annotationlib
@@ -23,12 +22,6 @@ _HAS_YIELD = (
     "%s() has a yield, so its body has not run when the call returns, and no lock or job covers it. Do the work in a "
     "function without yield, or take the lock in its body: `with sp.lock(name):`."
 )
-_BODY_ATTRIBUTES = {
-    ("starlette", "Response"): "body_iterator",
-    ("django", "StreamingHttpResponse"): "_iterator",
-    ("werkzeug", "Response"): "response",
-}
-"""Where a response keeps its body, by the package and the name of its class."""
 
 
 def require_blocking(function: Callable[..., Any]) -> None:
@@ -107,39 +100,11 @@ def finished(function: Callable[..., Any], value: Value) -> Value:
     return value
 
 
-def warn_of_generator_callback(argument: str, callback: Callable[..., Any] | None) -> None:
-    """Warns of a callback with `yield`, because nothing iterates its result."""
+def refuse_generator_callback(argument: str, callback: Callable[..., Any] | None) -> None:
+    """Raises TypeError for a callback with `yield`, because nothing iterates its result."""
     if callback is not None and any(map(has_yield, _callables(callback))):
-        text = "%s: %s() has a yield, so its body never runs. Pass a function without yield."
-        warn_once((argument, _name(callback)), text, argument, _name(callback))
-
-
-def warn_of_returned_generator(function: Callable[..., Any], value: object) -> None:
-    """Warns if a function has returned the generator of a function with `yield`, also as the body of a response.
-
-    A generator expression gets no warning, because it usually goes over data that is already there.
-    """
-    body = _streamed_by(value)
-    frame = _frame_of(body)
-    if frame is not None and frame.f_code.co_name == "iterate_in_threadpool":  # Starlette's wrapper of blocking code
-        frame = _frame_of(frame.f_locals.get("iterator"))
-    if frame is not None and frame.f_code.co_name != "<genexpr>":
-        warn_once(_name(function), _HAS_YIELD, frame.f_code.co_name)
-
-
-def _streamed_by(value: object) -> object:
-    """The body of a streaming response, or else the value itself. This evaluates no lazy object."""
-    for kind in type(value).__mro__:
-        if attribute := _BODY_ATTRIBUTES.get((str(kind.__module__).partition(".")[0], kind.__name__)):
-            return vars(value).get(attribute)
-    return value
-
-
-def _frame_of(value: Any) -> FrameType | None:
-    """The frame of a generator that has not ended."""
-    if type(value) is GeneratorType:
-        return value.gi_frame
-    return value.ag_frame if type(value) is AsyncGeneratorType else None
+        problem = f"{argument}: {_name(callback)}() has a yield, so its body would never run."
+        raise as_misfit(TypeError(f"{problem} Pass a function without yield."))
 
 
 def counts_as_async(function: Value) -> Value:

@@ -3,21 +3,22 @@
 from __future__ import annotations
 
 import dataclasses
-import logging
 import sys
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 from enum import EnumMeta
-from functools import cache, lru_cache, partial
+from functools import lru_cache, partial
 from types import UnionType
 from typing import Any, Literal, Union, get_args, get_origin
 from uuid import UUID
 
+from simpul.common.exceptions.misfit_errors import as_misfit
+from simpul.common.warn_once import warn_once
+
 LOAD_ADVICE = "Call session.refresh(row) after the commit or set expire_on_commit=False, and undefer deferred columns"
 _SCALARS = frozenset({str, int, float, bool, type(None), bytes, Decimal, UUID, date, datetime, time, timedelta})
-_log = logging.getLogger("simpul")
 
 
 def is_table_model(kind: object) -> bool:
@@ -126,19 +127,18 @@ def _load_in_session(name: str, refuse: Callable[[str], None], state: Any, passi
     return load(state, passive) if load else attributes.ATTR_EMPTY
 
 
-def warn_of_omissions(model: Any) -> None:
-    """Logs what Pydantic silently leaves out of the SQLModel rows in a model."""
-    for row in rows_in(model) if "sqlmodel" in sys.modules and may_hold_rows(type(model)) else ():
-        if problem := describe_unloaded(row):
-            _warn_once(f"{problem}, which arrive as their defaults. {LOAD_ADVICE}")
-        for name in getattr(row, "__sqlmodel_relationships__", ()):
-            if vars(row).get(name):
-                _warn_once(
-                    f"{type(row).__name__}.{name} is a relationship, which arrives empty. Use a model without "
-                    "table=True, which has it as a field only if you need it"
-                )
+def refuse_unloaded(model: Any) -> None:
+    """Raises TypeError if Pydantic would silently leave out columns of a SQLModel row in a model."""
+    if problem := _unloaded_in(model):
+        raise as_misfit(TypeError(f"{problem}, which would arrive as their defaults. {LOAD_ADVICE}"))
 
 
-@cache
-def _warn_once(message: str) -> None:
-    _log.warning("%s. This is logged once.", message)
+def warn_of_unloaded(model: Any) -> None:
+    if problem := _unloaded_in(model):
+        warn_once(problem, "%s, which arrive as their defaults. %s.", problem, LOAD_ADVICE)
+
+
+def _unloaded_in(model: Any) -> str | None:
+    if "sqlmodel" not in sys.modules or not may_hold_rows(type(model)):
+        return None
+    return next(filter(None, map(describe_unloaded, rows_in(model))), None)
