@@ -28,6 +28,9 @@ for (const [args, change] of [
   [[Buffer.from("a")], /binary data \(Buffer\)/],
   [[undefined, 1], /args\[0\] is undefined, and becomes null/],
   [[Array(1)], /args\[0\]\[0\] is undefined/],
+  [["😀".slice(0, 1)], /args\[0\] is a string with a lone surrogate.*toWellFormed/],
+  [[{ parts: ["😀", "😀".slice(1)] }], /args\[0\]\.parts\[1\] is a string with a lone surrogate/],
+  [[{ counts: { ["😀".slice(1)]: 1 } }], /a key of args\[0\]\.counts is a string with a lone surrogate/],
 ]) {
   test(`an argument that JSON would change is refused before anything is sent: ${change}`, async (t) => {
     const tasks = client(t).sp.tasks(randomUUID());

@@ -5,6 +5,8 @@ import { mistake } from "../common/refusal";
 
 /** How many changed fields one error names. */
 const FIELDS_MAX = 5;
+const LONE_SURROGATE =
+  "a string with a lone surrogate, as when slice() cuts an emoji in half, and needs toWellFormed() to be sent";
 
 /** Throws TypeError if JSON would change the data of a job. `toJson` refuses what has no form in JSON at all. */
 export function refuseChangedArguments(data: object, task: string): void {
@@ -29,6 +31,7 @@ function findChanges(value: unknown, path: string, changes: string[], seen: Set<
     return;
   }
   for (const [key, field] of Object.entries(value)) {
+    findChanges(key, `a key of ${path}`, changes, seen);
     // An undefined field is left out, and so it stays undefined.
     if (field !== undefined) findChanges(field, path ? `${path}.${key}` : key, changes, seen);
   }
@@ -37,6 +40,7 @@ function findChanges(value: unknown, path: string, changes: string[], seen: Set<
 /** What JSON does to the value itself, without its members. */
 function changeOf(value: unknown): string | undefined {
   if (value === undefined) return "undefined, and becomes null";
+  if (typeof value === "string") return value.isWellFormed() ? undefined : LONE_SURROGATE;
   if (value === null || (typeof value !== "object" && typeof value !== "bigint")) return undefined;
   const { constructor, toJSON } = value as { constructor?: { name?: string }; toJSON?: unknown };
   const type = constructor?.name || "a class";
