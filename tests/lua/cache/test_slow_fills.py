@@ -75,3 +75,11 @@ def test_slow_fills_after_an_abandoned_refresh_are_stored(run: Runner) -> None:
     slow = expired_lease(run)
     run.granted_fill("a", nonce="b2")
     assert store(run, slow) == "ok"
+
+
+def test_slow_refresh_is_stored_after_the_old_value_has_expired(run: Runner) -> None:
+    run.put("a", ttl_ms=2 * LEASE_MS)
+    token = refresh(run)
+    run.pass_time(3 * LEASE_MS)
+    assert run.get_or_lease("a", fill_ms=0).fields[1] == b"none"
+    assert store(run, token) == "ok"

@@ -20,6 +20,13 @@ PROGRAMS = {
         sp.get_or_put(TOPIC, lambda: time.sleep(0.1) or 1, compute=0.05)  # the lease expires in Redis
         assert sp.get(TOPIC, strong=True) == 1
     """,
+    "refresh that outlasts compute and the old value": """
+        import time
+        sp = Simpul(timeout=60)
+        sp.put(TOPIC, "old", ttl=0.5)
+        sp.get_or_put(TOPIC, lambda: time.sleep(0.6) or "new", compute=0.05, refresh=True)  # both expire in Redis
+        assert sp.get(TOPIC, strong=True) == "new"
+    """,
     "write during make": """
         sp = Simpul(timeout=60)
         assert sp.get_or_put(TOPIC, lambda: sp.put(TOPIC, "first") and "second", compute=60) == "first"
