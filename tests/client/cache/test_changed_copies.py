@@ -1,7 +1,8 @@
 """A hit of `cached` or `get_or_put` equals the computed value. A value whose copy would differ is not stored."""
 
+import asyncio
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
 from decimal import Decimal
 from zoneinfo import ZoneInfo
 
@@ -109,3 +110,43 @@ def test_every_typed_read_keeps_the_time_zone_and_the_unset_fields(urls, name, l
         assert client.get(key) == {"at": "2026-03-28T09:00:00+01:00", "room": None}
     assert len(calls) == 1
     assert [(copy.at.tzinfo, copy.model_fields_set) for copy in copies] == [(MEETING.at.tzinfo, {"at"})] * 7
+
+
+@dataclass(frozen=True)
+class Shift:
+    begins: datetime
+
+
+LONDON_WINTER = datetime(2026, 1, 5, 9, tzinfo=ZoneInfo("Europe/London"))
+ZONED = {
+    "time": (MEETING.at, datetime),
+    "model": (MEETING, Meeting),
+    "offset of 0": ([Shift(LONDON_WINTER), Shift(datetime(2026, 1, 5, tzinfo=UTC))], list[Shift]),
+    "key": ({MEETING.at: 1}, dict[datetime, int]),
+    "models in a dictionary": ({"next": [MEETING]}, dict[str, list[Meeting]]),
+    "set": ({LONDON_WINTER}, set[datetime]),
+}
+
+
+@pytest.mark.parametrize(("value", "kind"), ZONED.values(), ids=ZONED)
+async def test_put_and_put_many_keep_time_zones_for_a_read_with_a_type(client, name, value, kind):
+    single, zoned, plain = name(), name(), name()
+    await done(client.put(single, value))
+    await done(client.put_many({zoned: value, plain: 1}))
+    copies = await done(client.get_many([single, zoned], type=kind, strong=True))
+    assert [repr(copy) for copy in copies.values()] == [repr(value)] * 2
+    assert await done(client.get(plain, strong=True)) == 1
+
+
+async def test_concurrent_puts_keep_time_zones(asp, name):
+    keys = [name() for _ in range(8)]
+    await asyncio.gather(*(asp.put(key, MEETING.at) for key in keys))
+    copies = await asp.get_many(keys, type=datetime, strong=True)
+    assert [copy.tzinfo for copy in copies.values()] == [MEETING.at.tzinfo] * len(keys)
+
+
+def test_put_with_a_time_zone_is_readable_with_any_type_that_fits_its_json(sp, name):
+    key = name()
+    sp.put(key, {"at": MEETING.at, "price": Decimal("9.90"), "secret": pydantic.RootModel[pydantic.SecretStr]("a")})
+    json = {"at": "2026-03-28T09:00:00+01:00", "price": "9.90", "secret": "**********"}
+    assert [sp.get(key, type=kind, strong=True) for kind in (None, dict[str, str])] == [json, json]
