@@ -1,5 +1,6 @@
 """Each pair of decorators, in both orders: a function runs under all its decorators, or Simpul says why not."""
 
+import asyncio
 import contextlib
 import functools
 import inspect
@@ -7,7 +8,7 @@ from itertools import permutations, product
 from weakref import WeakKeyDictionary
 
 import pytest
-from simpul import AsyncSimpul, around_every_job
+from simpul import AsyncSimpul, Simpul, around_every_job
 from simpul.common import warn_once
 from simpul.common.arguments import decorator_order
 from simpul.worker import hooks
@@ -63,7 +64,7 @@ def module_with(client, name, stack, body="calls.append(1)"):
     lines = [f"@{decorator}" for decorator in stack] + [f"{keyword} {function}(*args): {body}"]
     scope = {**decorators(client, name), "calls": []}
     exec("\n".join(lines), scope)  # noqa: S102
-    return {"function": scope[function], "calls": scope["calls"]}
+    return {"function": scope[function], "calls": scope["calls"], "globals": scope}
 
 
 async def start_and_stop_workers(client):
@@ -84,33 +85,45 @@ def allowed(pairs):
     return [(outer, inner) for outer, inner in pairs if outer not in OWN_WRAPPERS or inner in WRAPPERS]
 
 
-def check_warnings(pairs, caplog, subtests):
-    for outer, inner in pairs:
-        with subtests.test(f"{outer} above {inner}"):
-            warnings = [text for text in caplog.messages if text.startswith(f"{outer}_above_{inner}()")]
-            is_bypassed = outer in WRAPPERS and inner not in WRAPPERS
-            assert [f"Put @{inner} above" in text for text in warnings] == [True] * is_bypassed
+async def check_start(client, outer, inner):
+    if outer in WRAPPERS and inner not in WRAPPERS:
+        with pytest.raises(TypeError, match=f"Put @{inner} above"):
+            await start_and_stop_workers(client)
+    else:
+        await start_and_stop_workers(client)
 
 
-async def test_only_a_decorator_that_workers_bypass_causes_a_warning(client, name, caplog, subtests):
-    pairs = allowed(permutations(HANDLERS + WRAPPERS, 2))
-    for pair in pairs:
+async def test_only_a_decorator_that_workers_bypass_stops_their_start(client, name, subtests):
+    for pair in allowed(permutations(HANDLERS + WRAPPERS, 2)):
         with subtests.test(str(pair)):
+            client._workers.clear()
+            client.topic(name()).worker(print if isinstance(client, Simpul) else asyncio.sleep)
             module = module_with(client, name, pair)
             await run_once(client, pair, module["function"])
             assert module["calls"] == [1]
+            await check_start(client, *pair)
+
+
+async def test_only_a_decorator_above_that_of_a_hook_stops_the_start(urls, name, subtests, monkeypatch):
+    for pair in allowed([*product(HOOKS, WRAPPERS), *product(WRAPPERS, HOOKS)]):
+        with subtests.test(str(pair)), Simpul(urls) as sp:
+            monkeypatch.setattr(hooks, "_process_hooks", hooks.Hooks())
+            module_with(sp, name, pair)
+            sp.topic(name()).worker(print)
+            await check_start(sp, *pair)
+
+
+async def test_instrumentation_that_replaces_a_task_in_its_module_does_not_stop_the_start(client, name):
+    module = module_with(client, name, ("task",))
+    module["globals"]["task"] = decorators(client, name)["wraps"](module["function"])
     await start_and_stop_workers(client)
-    check_warnings(pairs, caplog, subtests)
 
 
-async def test_only_a_decorator_above_that_of_a_hook_causes_a_warning(sp, name, caplog, subtests, monkeypatch):
-    monkeypatch.setattr(hooks, "_process_hooks", hooks.Hooks())
-    pairs = allowed([*product(HOOKS, WRAPPERS), *product(WRAPPERS, HOOKS)])
-    for pair in pairs:
-        module_with(sp, name, pair)
-    sp.topic(name()).worker(print)
-    await start_and_stop_workers(sp)
-    check_warnings(pairs, caplog, subtests)
+async def test_bypassed_decorator_of_another_client_does_not_stop_the_start(sp, urls, name):
+    with Simpul(urls) as other:
+        module_with(other, name, ("wraps", "task"))
+        sp.topic(name()).worker(print)
+        await start_and_stop_workers(sp)
 
 
 @pytest.mark.parametrize(("outer", "inner"), list(product(OWN_WRAPPERS, HANDLERS + HOOKS)))

@@ -54,6 +54,10 @@ class Hooks:
         return changed or None
 
     @property
+    def before_publish(self) -> list[Callable[..., Any]]:
+        return self._before_publish
+
+    @property
     def around_job(self) -> list[Callable[..., Any]]:
         """The hooks for a job of this client, the outermost first."""
         return _process_hooks._around_job + self._around_job
