@@ -33,6 +33,20 @@ class Rules(SimpulMixin):
         tasks.note.enqueue("outside")
         self.assertEqual(self.ran(), ["committed", "outside"])
 
+    def test_manual_savepoint_rollback_drops_only_the_tasks_after_that_savepoint(self):
+        with transaction.atomic():
+            tasks.note.enqueue("before")
+            outer = transaction.savepoint()
+            tasks.note.enqueue("rolled back")
+            inner = transaction.savepoint()
+            with transaction.atomic():
+                tasks.note.enqueue("released, and then rolled back")
+            transaction.savepoint_commit(inner)
+            transaction.savepoint_rollback(outer)
+            tasks.note.enqueue("after")
+            transaction.savepoint_rollback(transaction.savepoint())
+        self.assertEqual(self.ran(), ["before", "after"])
+
     def test_task_waits_for_the_transactions_of_all_databases(self):
         for is_rolled_back in (False, True):
             with transaction.atomic("other"):
