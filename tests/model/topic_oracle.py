@@ -25,6 +25,7 @@ class StoredMessage:
     key: str
     expires: int | None
     state: str = "new"
+    published: int = 0
     attempt: int = 0
     receipt: str = ""
     ends: int = 0
@@ -185,6 +186,7 @@ class Topic:
         if settings.retention:
             latest = self.now + settings.retention
             one.expires = latest if one.expires is None else min(one.expires, latest)
+        one.published = self.now
         self.messages[one.id] = one
         if delay:
             one.state, one.ends, one.since = "delayed", self.now + delay, tick
@@ -233,8 +235,10 @@ class Topic:
         return len(chosen)
 
     def bury(self, one: StoredMessage, tick: int, reason: str = "max_deliveries") -> None:
+        has_key_slot = one.state != "delayed" or one.keeps_slot
         one.state, one.since, one.ends, one.reason, one.expires = "dead", tick, self.now, reason, None
-        self.release_key_slot(one.key)
+        if has_key_slot:
+            self.release_key_slot(one.key)
 
     def come_back(self, one: StoredMessage, tick: int) -> None:
         """Requeue a delivered message without a delay."""
@@ -279,6 +283,13 @@ class Topic:
         self.remove(one)
         self.expired += 1
 
+    def is_cut_short(self, message: StoredMessage) -> bool:
+        """Whether the retention has ended during its back-off."""
+        retention, expires = self.settings.retention, message.expires
+        if not retention or expires is None or message.state != "delayed" or message.place is None:
+            return False
+        return message.published + retention <= expires <= min(message.ends, self.now)
+
     def redrive(self, one: StoredMessage) -> None:
         one.attempt, one.receipt, one.reason, one.place, one.comes_alone = 0, "", "", None, False
         self.enter(one)
@@ -296,10 +307,16 @@ class Topic:
             one.comes_alone = one.comes_alone or one.attempt == (self.settings.max_deliveries or 5) - 1
             self.come_back(one, tick)
         for one in [one for one in self.of("delayed") if one.ends <= self.now]:
-            self.end_delay(one)
+            if self.is_cut_short(one):
+                self.bury(one, tick, "retention")
+            else:
+                self.end_delay(one)
         ended = [one for one in self.messages.values() if self.is_over(one) and one.state != "inflight"]
         for one in sorted(ended, key=lambda one: one.expires or 0):
-            self.expire(one)
+            if self.is_cut_short(one):
+                self.bury(one, tick, "retention")
+            else:
+                self.expire(one)
         self.remove_all([one for one in self.dead() if one.ends + self.dead_kept() <= self.now])
         self.seen = {name: until for name, until in self.seen.items() if until > self.now}
         self.apply_key_settings()
