@@ -18,6 +18,7 @@ local Queue = require("queue.lib.storage.queue")
 local ReadBudget = require("queue.lib.storage.read_budget")
 local Record = require("queue.lib.storage.record")
 local Scores = require("queue.lib.storage.scores")
+local SeenTasks = require("queue.lib.storage.seen_tasks")
 
 local Store = {}
 
@@ -214,6 +215,7 @@ function Store.message(queue, id, delay_ms, data, options, at, is_held)
   end
   if dedup_ms then
     redis.call("ZADD", queue.seen, now_ms + dedup_ms, id)
+    SeenTasks.remember(queue.seen, id, data, now_ms + dedup_ms)
     Due.process_by(queue, now_ms + dedup_ms)
   end
   if expires_at > 0 then

@@ -137,7 +137,7 @@ async def batch(queues: QueueContext, request: BatchRequest, caller: Caller) -> 
         existing = await describe_existing(
             queues, topic, await _payloads_of_new_positions(queues, request), caller.access
         )
-        taken = [message for message in existing.values() if message.state != "gone"]
+        taken = [message for message in existing.values() if message.state != "gone" or not message.same_task]
         return BatchPublished("", [], [message.id for message in taken], 0, None, existing=taken or UNSET)
     response = await _store(queues, request)
     if request.describe_duplicates and response.duplicates:

@@ -141,6 +141,27 @@ async def test_id_that_only_dedup_ms_remembers_stays_a_duplicate(direct_node: Di
     assert await drain(direct_node) == []
 
 
+async def test_id_that_only_dedup_ms_remembers_is_compared_by_task(direct_node: DirectNode) -> None:
+    await direct_node.ask("/queue/settings", topic="t", dedup_ms=HOUR_MS)
+    await enqueue(direct_node)
+    await direct_node.ask("/queue/publish", topic="t", id="j2", data=SHIP)
+    await drain(direct_node)
+
+    expected = {"id": "j", "state": "gone", "task": "invoice", "same_task": False, "same_call": False}
+    assert (await enqueue(direct_node, SHIP))["existing"] == expected
+    assert (await enqueue(direct_node, {**INVOICE, "args": [2]}))["existing"]["same_task"]
+    batch = {"topic": "t", "messages": [{"id": "j", "data": SHIP}, {"id": "j2", "data": SHIP}], "dry_run": True}
+    assert (await direct_node.ask("/queue/batch", **batch))["existing"] == [expected]
+
+
+async def test_id_without_a_remembered_task_is_a_repeat_beside_one_that_has_a_task(direct_node: DirectNode) -> None:
+    await direct_node.ask("/queue/settings", topic="t", dedup_ms=HOUR_MS)
+    await direct_node.ask("/queue/publish", topic="t", messages=[{"id": "j", "data": 1}, {"id": "j2", "data": SHIP}])
+    await drain(direct_node)
+
+    assert (await enqueue(direct_node))["existing"]["same_task"]
+
+
 async def test_only_a_described_duplicate_costs_a_second_call(direct_node: DirectNode) -> None:
     await enqueue(direct_node)
     response = await direct_node.ask("/queue/publish", topic="t", id="j", data=SHIP)
