@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 import ssl
 from functools import cache
 from typing import NamedTuple
@@ -16,7 +15,6 @@ from simpul.celery.url_parts import split_url, with_key
 
 _EXAMPLE = "simpul://n1:8001,n2:8002"
 _PORT = 8001
-_log = logging.getLogger("simpul.celery")
 
 
 class Address(NamedTuple):
@@ -47,7 +45,7 @@ def address_of(url: str, *, key: str | None = None, tls: object = None) -> Addre
             )
         hosts += filter(None, map(str.strip, authority.split(",")))
         if "," in path:
-            _warn_of_nodes_in_prefix(scheme or "simpul", authority, path)
+            raise _nodes_in_prefix(scheme or "simpul", authority, path)
         secure = "https" if scheme.lower() == "simpuls" else ""
         found = {**options, "key": _key_in(login), "prefix": unquote(path).strip("/"), "protocol": secure}
         for name, value in found.items():
@@ -63,18 +61,16 @@ def address_of(url: str, *, key: str | None = None, tls: object = None) -> Addre
     )
 
 
-@cache
-def _warn_of_nodes_in_prefix(scheme: str, authority: str, path: str) -> None:
-    """Logs once. The URL keeps its meaning, because tasks and results are stored under that prefix."""
+def _nodes_in_prefix(scheme: str, authority: str, path: str) -> ImproperlyConfigured:
+    """The error also shows how to keep the prefix, because tasks and results may be stored under it."""
     prefix = path.strip("/")
     first, *others = prefix.split(",")
     hosts = ",".join([authority, *filter(None, (other.strip().partition("/")[0] for other in others))])
-    _log.warning(
-        "In the simpul:// URL, all of %r is the prefix, so no node in it is used. Name the nodes before the prefix: "
-        "%s. That changes the prefix, so let the queues drain first, or keep it with %s",
-        prefix,
-        f"{scheme}://{hosts}/{first.strip('/')}".rstrip("/"),
-        f"{scheme}://{hosts}/{prefix.replace(',', '%2C')}",
+    corrected = f"{scheme}://{hosts}/{first.strip('/')}".rstrip("/")
+    return ImproperlyConfigured(
+        f"In the simpul:// URL, all of {prefix!r} would be the prefix, so no node in it would be used. Name the nodes "
+        f"before the prefix: {corrected}. To keep the tasks and results that are stored under the whole prefix, use "
+        f"{scheme}://{hosts}/{prefix.replace(',', '%2C')}"
     )
 
 

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Callable, Mapping, Sized
-from functools import cache
 from typing import Any, NamedTuple
 
 from celery.exceptions import ImproperlyConfigured
@@ -17,7 +15,6 @@ _VISIBILITY_S_MIN = 0.05
 _VISIBILITY_S_MAX = 6 * 3600.0
 """One delivery lasts 12 hours at most, and the last extension must fit into them."""
 _TTL_S_MAX = 365 * 24 * 3600.0
-_log = logging.getLogger("simpul.celery")
 
 
 class Options(NamedTuple):
@@ -38,21 +35,15 @@ def options_of(given: Mapping[str, Any]) -> Options:
         raise ImproperlyConfigured(f"first_priority: {first_priority!r} is neither 9 nor 0")
     steps = given.get("priority_steps")
     if "first_priority" not in given and isinstance(steps, Sized) and len(steps) > 1:
-        _warn_of_reversed_priorities()
+        raise ImproperlyConfigured(
+            "broker_transport_options has priority_steps, an option for Redis, where priority 0 runs first. Simpul "
+            'runs priority 9 first. Add "first_priority": 0 to keep the order of Redis, or 9 to reverse it.'
+        )
     return Options(
         visibility_timeout=_seconds(given, "visibility_timeout", 30.0, _VISIBILITY_S_MIN, _VISIBILITY_S_MAX),
         first_priority=first_priority,
         queue_cycle=_cycle_class(given.get("queue_order_strategy") or "round_robin"),
         revoke_expires=_seconds(given, "revoke_expires", KEPT_S, 0, _TTL_S_MAX),
-    )
-
-
-@cache
-def _warn_of_reversed_priorities() -> None:
-    _log.warning(
-        "broker_transport_options has priority_steps, an option for Redis, where priority 0 runs first. Simpul runs "
-        'priority 9 first, so your priorities are reversed. Add "first_priority": 0 to keep the order of Redis, or 9 '
-        "if this order is intended. This is logged once."
     )
 
 
@@ -67,10 +58,10 @@ def _seconds(given: Mapping[str, Any], name: str, default: float, least: float, 
     return min(seconds, capped_at)
 
 
-@cache
 def _cycle_class(strategy: Any) -> Any:
     try:
         return cycle_by_name(strategy)
     except (ValueError, ImportError, AttributeError):
-        _log.warning("queue_order_strategy: %r is not round_robin, priority or sorted. Using round_robin.", strategy)
-        return cycle_by_name("round_robin")
+        raise ImproperlyConfigured(
+            f"queue_order_strategy: {strategy!r} is not round_robin, priority or sorted"
+        ) from None

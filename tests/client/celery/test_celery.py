@@ -22,7 +22,6 @@ from kombu.exceptions import EncodeError, OperationalError
 from simpul import NoAnswer, Simpul
 from simpul.blocking.connections import Connections
 from simpul.celery.address import Address, address_of
-from simpul.celery.options import _warn_of_reversed_priorities
 from simpul.celery.revocations import KEPT_S
 
 from tests.celery.workers import EXTENDS_EARLY, LONG_VISIBILITY, Project, url_of, wait_for_extensions
@@ -100,21 +99,16 @@ def test_priorities_count_from_either_end(nodes, first, order):
 
 
 @pytest.mark.parametrize(
-    ("options", "warnings"),
+    "options",
     [
-        ({"priority_steps": list(range(10))}, 1),
-        ({"priority_steps": [0, 9], "first_priority": 0}, 0),
-        ({"priority_steps": [0, 9], "first_priority": 9}, 0),
-        ({"priority_steps": [0]}, 0),
-        ({"queue_order_strategy": "priority"}, 0),
+        {"priority_steps": [0, 9], "first_priority": 0},
+        {"priority_steps": [0, 9], "first_priority": 9},
+        {"priority_steps": [0]},
     ],
 )
-def test_priority_steps_of_redis_warn_once_without_first_priority(nodes, options, warnings, caplog):
-    _warn_of_reversed_priorities.cache_clear()
-    for _ in range(2):
-        with Connection(url_of(nodes), transport_options=options) as connection:
-            connection.channel()
-    assert sum("priority_steps" in message for message in caplog.messages) == warnings
+def test_priority_steps_of_redis_are_accepted_if_the_order_is_clear(nodes, options):
+    with Connection(url_of(nodes), transport_options=options) as connection:
+        connection.channel()
 
 
 def test_a_task_that_is_not_due_stays_with_the_cluster(project, sp):
@@ -280,20 +274,29 @@ def test_the_backend_keeps_the_tls_that_it_had_for_redis(tmp_path):
         ("simpul://a/,b/", ",b:", "simpul://a,b"),
     ],
 )
-def test_nodes_after_the_prefix_stay_in_it_and_one_warning_gives_the_right_spelling(url, prefix, corrected, caplog):
-    assert {address_of(url).prefix, address_of(url).prefix} == {prefix}
-    (warning,) = caplog.messages
-    assert f": {corrected}. " in warning
-    assert KEY not in warning
-    keeping_the_prefix = address_of(warning.rpartition(" ")[2])
+def test_nodes_after_the_prefix_are_refused_with_the_right_spelling(url, prefix, corrected):
+    with pytest.raises(ImproperlyConfigured) as refused:
+        address_of(url)
+    text = str(refused.value)
+    assert f": {corrected}. " in text
+    assert KEY not in text
+    keeping_the_prefix = address_of(text.rpartition(" ")[2])
     assert (keeping_the_prefix.prefix, keeping_the_prefix.nodes) == (prefix, address_of(corrected).nodes)
-    assert len(caplog.messages) == 1
 
 
-def test_an_unknown_queue_order_strategy_is_a_warning(nodes, caplog):
-    with Connection(url_of(nodes), transport_options={"queue_order_strategy": "fifo"}) as connection:
-        connection.connect()
-    assert "'fifo' is not round_robin, priority or sorted" in caplog.text
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ({"queue_order_strategy": "fifo"}, "'fifo' is not round_robin, priority or sorted"),
+        ({"priority_steps": list(range(10))}, '"first_priority": 0'),
+    ],
+)
+def test_option_that_would_give_another_order_is_refused(nodes, options, message):
+    with (
+        Connection(url_of(nodes), transport_options=options) as connection,
+        pytest.raises(ImproperlyConfigured, match=message),
+    ):
+        connection.channel()
 
 
 @pytest.mark.parametrize("protocol", [1, 2])
