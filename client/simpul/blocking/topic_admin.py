@@ -13,7 +13,6 @@ from simpul.blocking.lock import Function
 from simpul.common.arguments.argument_names import explains_arguments
 from simpul.common.payload import Data
 from simpul.common.seconds import Seconds, to_seconds
-from simpul.common.warn_once import warn_once
 from simpul.queue import topic_admin, topic_export, topic_import, topic_status
 from simpul.queue.hints import Hints, elsewhere_in, note_subscriptions
 from simpul.queue.kick import kicking
@@ -28,21 +27,18 @@ from simpul.queue.transfer import Exported, Imported
 from simpul.tasks import jobs
 
 
-def _warns_of_unnamed_side(pause: Function) -> Function:
+def _refuses_unnamed_side(pause: Function) -> Function:
     """Decorates `pause`, which cannot distinguish an argument from its default."""
 
     @functools.wraps(pause)
     def checked_pause(*args: Any, **sides: bool) -> None:
-        pause(*args, **sides)
         for named, other in (("consume", "publish"), ("publish", "consume")):
             if sides.get(named) and other not in sides:
-                warn_once(
-                    named,
-                    "pause(%s=True) pauses both publishing and deliveries. For one side, use pause(%s=False). For "
-                    "both, use pause().",
-                    named,
-                    other,
+                raise TypeError(
+                    f"pause({named}=True) is ambiguous. To pause only that side, use pause({other}=False). For both, "
+                    "use pause()."
                 )
+        pause(*args, **sides)
 
     return cast("Function", checked_pause)
 
@@ -63,7 +59,7 @@ class TopicAdmin(Generic[Data]):
         note_subscriptions(self.name, status.subscriptions)
         return status
 
-    @_warns_of_unnamed_side
+    @_refuses_unnamed_side
     def pause(self, *, publish: bool = True, consume: bool = True) -> None:
         """Pause publishing and deliveries until `resume`. Waiting consumers keep waiting.
 
