@@ -104,13 +104,13 @@ async def test_only_a_decorator_that_workers_bypass_stops_their_start(client, na
             await check_start(client, *pair)
 
 
-async def test_only_a_decorator_above_that_of_a_hook_stops_the_start(urls, name, subtests, monkeypatch):
+async def test_only_a_decorator_above_that_of_a_hook_stops_the_start(sp, name, subtests, monkeypatch):
     for pair in allowed([*product(HOOKS, WRAPPERS), *product(WRAPPERS, HOOKS)]):
-        with subtests.test(str(pair)), Simpul(urls) as sp:
+        with subtests.test(str(pair)), Simpul(sp._nodes.urls) as own:
             monkeypatch.setattr(hooks, "_process_hooks", hooks.Hooks())
-            module_with(sp, name, pair)
-            sp.topic(name()).worker(print)
-            await check_start(sp, *pair)
+            module_with(own, name, pair)
+            own.topic(name()).worker(print)
+            await check_start(own, *pair)
 
 
 async def test_instrumentation_that_replaces_a_task_in_its_module_does_not_stop_the_start(client, name):
@@ -119,8 +119,8 @@ async def test_instrumentation_that_replaces_a_task_in_its_module_does_not_stop_
     await start_and_stop_workers(client)
 
 
-async def test_bypassed_decorator_of_another_client_does_not_stop_the_start(sp, urls, name):
-    with Simpul(urls) as other:
+async def test_bypassed_decorator_of_another_client_does_not_stop_the_start(sp, name):
+    with Simpul(sp._nodes.urls) as other:
         module_with(other, name, ("wraps", "task"))
         sp.topic(name()).worker(print)
         await start_and_stop_workers(sp)

@@ -173,31 +173,6 @@ test("a burst runs hooks once for each call, with the shared headers, and refuse
   assert.deepEqual(seen, [{ region: "eu" }, "locked"]);
 });
 
-const readTenant = (job) => job.headers.tenant;
-for (const [how, hook, shared, warnings] of [
-  ["reads the tenant", readTenant, {}, 1],
-  ["reads currentJob()", () => readTenant(currentJob()), {}, 1],
-  ["reads the tenant beside a header of Simpul", readTenant, { batch: "1" }, 1],
-  ["reads a shared header", (job) => assert.equal(job.headers.region, "eu"), { region: "eu" }, 0],
-  ["replaces the headers", (job) => assert.equal(Object.assign(job, { headers: { a: "1" } }).headers.a, "1"), {}, 0],
-  ["only publishes", (_, results) => results.publish(1), {}, 0],
-]) {
-  test(`a hook that ${how} in a list with two tenants gets ${warnings} warnings`, async (t) => {
-    const { sp, log, topic, calls, start, reaches } = await backlog(t, 0);
-    const headers = [undefined, "a", "a", "b"].map((tenant, id) => ({ tenant, ...shared, "parent-id": `${id}` }));
-    await topic.publishMany(headers.map((headers) => ({ data: 1, headers })));
-    const results = sp.topic(`${topic.name} results`);
-    sp.aroundJob(async (job, run) => {
-      await hook(job, results);
-      return run();
-    });
-    start(async () => void (await results.publish(1)), { max: 2 });
-    await reaches({});
-    assert.deepEqual([calls.length, log.warnings.length], [2, warnings]);
-    for (const line of log.warnings) assert.match(line, /do not share the header "tenant"/);
-  });
-}
-
 for (const [what, result] of [
   ["some of its messages", (messages) => messages.slice(1)],
   ["a status", () => "INSERT 0 2"],
@@ -209,12 +184,6 @@ for (const [what, result] of [
     assert.deepEqual([calls.length, log.warnings.length], [2, 0]);
   });
 }
-
-test("a bulk worker warns if the topic's concurrency is below max", async (t) => {
-  const { log, start } = await backlog(t, 0, { concurrency: 5 });
-  start(undefined, { max: 6 });
-  await until(() => log.warnings.some((line) => /concurrency of 5.* never gets 6/.test(line)));
-});
 
 test("bulkWorker refuses invalid options", (t) => {
   const topic = client(t).sp.topic("bulk");

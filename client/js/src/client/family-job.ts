@@ -2,11 +2,10 @@
 
 import type { FamilyJob } from "../queue/publisher";
 import { jobStorage } from "../tasks/message";
-import { headersOf } from "../worker/shared-headers";
 
 /** @internal The calling job, if it is a cleanup or a child. */
 export function currentFamilyJob(): FamilyJob | undefined {
   const job = jobStorage.getStore();
-  const headers = job && headersOf(job);
+  const headers = job?.headers;
   return headers && ("cleanup-of" in headers || "parent-id" in headers) ? job : undefined;
 }

@@ -313,14 +313,11 @@ async def test_linger_counts_from_a_free_slot_and_a_trickle_fills_the_list(rows,
     assert rows.calls == [[0], [1, 2, 3]]
 
 
-@pytest.mark.parametrize("source", ["declared", "stored"])
-async def test_topic_concurrency_below_max_limits_the_lists_and_warns(rows, sp, asp, source, caplog):
+async def test_topic_concurrency_below_max_limits_the_lists(rows, sp):
     sp.topic(rows.topic.name, concurrency=5).publish_many(range(10))
-    async with rows.worker(client=sp if source == "declared" else asp, linger=0):
+    async with rows.worker(linger=0):
         await rows.until_empty()
-        await until(lambda: "never gets max=100" in caplog.text, "the warning")
     assert max(rows.sizes) == 5
-    assert "one message at a time" not in caplog.text
 
 
 async def test_list_of_workers_counts_the_concurrency_in_messages(rows, sp):
@@ -353,30 +350,7 @@ async def test_hook_sees_only_shared_headers_so_mixed_tenants_run_alone(rows, sp
     assert rows.calls == [["a"], ["b"]]
 
 
-@pytest.mark.parametrize(
-    ("first", "second", "warnings"),
-    [
-        pytest.param({"tenant": "a"}, {"tenant": "b"}, 1, id="two tenants"),
-        pytest.param({}, {"tenant": "b"}, 1, id="one without a tenant"),
-        pytest.param({"tenant": "a", "batch": "1"}, {"tenant": "b", "batch": "1"}, 1, id="shared header of Simpul"),
-        pytest.param({"tenant": "a", "request": "1"}, {"tenant": "a", "request": "2"}, 0, id="one tenant"),
-        pytest.param({"batch_owner": "a", "n": "1"}, {"batch_owner": "a"}, 0, id="begins like a header of Simpul"),
-        pytest.param({"traceparent": "1", "scheduled-ms": "1"}, {"dead-id": "2"}, 0, id="headers of Simpul"),
-    ],
-)
-async def test_hook_that_gets_no_header_of_a_mixed_list_gets_one_warning(rows, sp, *, first, second, warnings, caplog):
-    @sp.around_job
-    def as_tenant(job):
-        return nullcontext(job.headers.get("tenant", "nobody"))
-
-    for headers in (first, second) * 2:
-        rows.topic.publish(1, headers=headers)
-    await rows.handle_all(max=2)
-    assert rows.sizes == [2, 2]
-    assert caplog.text.count("do not share") == caplog.text.count("do not share the header 'tenant'") == warnings
-
-
-async def test_unshared_headers_cause_no_warning_unless_the_program_reads_those_of_the_job(rows, sp, name, caplog):
+async def test_each_message_of_a_mixed_list_has_its_own_headers(rows, sp, name):
     seen = []
 
     def work(messages):
@@ -388,7 +362,6 @@ async def test_unshared_headers_cause_no_warning_unless_the_program_reads_those_
         rows.topic.publish(1, headers={"tenant": tenant})
     await rows.handle_all(work, max=2)
     assert seen == [None, "a", "b"]
-    assert "do not share" not in caplog.text
 
 
 @pytest.mark.parametrize(

@@ -12,13 +12,10 @@ from sqlalchemy import make_url
 
 from tests.client.either_client import done, for_client
 from tests.client.outbox.orms import SqlAlchemy, opened
-from tests.harness.support import DEADLINE_S, free_port, wait_until
+from tests.harness.support import DEADLINE_S, wait_until
 
 
 def first() -> None: ...
-
-
-def second() -> None: ...
 
 
 async def run_workers_until(client, condition=lambda: True):
@@ -29,29 +26,13 @@ async def run_workers_until(client, condition=lambda: True):
 
 
 @pytest.mark.slow
-async def test_starting_workers_warn_once_of_another_client_and_of_the_stored_visibility(client, urls, name, caplog):
-    topic, other = client.topic(name()), Simpul(urls)
+async def test_starting_workers_warn_once_of_the_stored_visibility(client, name, caplog):
+    topic = client.topic(name())
     await done(topic.configure(visibility=600))
     client.task(topic)(for_client(client, first))
-    other.task(topic.name)(second)
     for _ in range(2):
         await run_workers_until(client, lambda: "visibility=600" in caplog.text)
-    other._workers.clear()
-    assert (caplog.text.count("one client"), caplog.text.count("visibility=600")) == (1, 1)
-
-
-@pytest.mark.parametrize("same_cluster", [True, False])
-@pytest.mark.parametrize("same_topic", [True, False])
-@pytest.mark.parametrize("task", [("first", first), ("first", second), ("second", second)])
-def test_two_clients_warn_only_for_different_functions_on_one_topic(name, caplog, *, same_cluster, same_topic, task):
-    topic, url = name(), f"http://127.0.0.1:{free_port()}"
-    own, other = Simpul(url), Simpul(url if same_cluster else f"{url}/other")
-    own.task(topic)(first)
-    other.task(topic if same_topic else name(), name=task[0])(task[1])
-    start_checks.warn_of_other_clients(own._workers[0])
-    own._workers.clear()
-    other._workers.clear()
-    assert len(caplog.messages) == (same_cluster and same_topic and task[1] is second)
+    assert caplog.text.count("visibility=600") == 1
 
 
 @pytest.mark.parametrize("stored", [None, 60, 600])
@@ -126,12 +107,3 @@ def test_outbox_warns_of_a_cancelled_id_only_in_the_caller(sp, name, tmp_path, c
         with sp.running_workers():
             wait_until(lambda: not orm.ids(), "an empty outbox")
     assert caplog.text.count("purge(ids=") == (publisher == "caller")
-
-
-def test_client_that_the_program_has_dropped_causes_no_warning(name, caplog):
-    topic, url = name(), f"http://127.0.0.1:{free_port()}"
-    for function in (first, second):
-        client = Simpul(url)
-        client.task(topic)(function)
-        start_checks.warn_of_other_clients(client._workers[0])
-    assert not caplog.messages
