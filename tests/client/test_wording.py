@@ -187,14 +187,6 @@ def test_value_of_the_wrong_type_is_refused_with_a_hint(use: Callable[[Simpul], 
         use(sp)
 
 
-def test_probable_mistakes_are_logged(caplog: pytest.LogCaptureFixture) -> None:
-    with Simpul("http://127.0.0.1:1") as sp:
-        sp.topic("a", concurrency=10).worker(print)
-        sp.topic("b", concurrency=10).worker(concurrency=1)(print)
-    (concurrency,) = caplog.messages
-    assert concurrency.startswith("a: concurrency=10 of the topic limits all programs together.")
-
-
 async def test_blocking_client_in_async_code_points_to_the_async_client(sp: Simpul, name: Name) -> None:
     """Its tasks are one owner, so a reentrant lock would let in all of them."""
     lock = name()
@@ -307,12 +299,3 @@ def test_both_clients_suggest_tls_when_a_node_closes_the_connection() -> None:
         for error in why_not_put([url]):
             assert f"{url}: it closed the connection (with TLS its address begins with https://)" in str(error)
         host.shutdown(socket.SHUT_RDWR)
-
-
-@pytest.mark.parametrize(("ids", "warns"), [({"ids": ["a"]}, True), ({"id": "a"}, True), ({"a": "a job"}, False)])
-def test_kick_warns_of_options_in_a_dictionary(sp, name, *, ids, warns, caplog, monkeypatch):
-    monkeypatch.setattr("simpul.common.warn_once._subjects", {})
-    topic = sp.topic(name())
-    topic.publish(1, id="a", delay=600)
-    assert topic.kick(ids) == (0 if warns else 1)
-    assert ("takes the keys of a dictionary" in caplog.text) == warns

@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 
 import msgspec
 
 from simpul.api_types import Kicked, KickRequest
-from simpul.common.warn_once import warn_once
 from simpul.error import SimpulError
 from simpul.queue.hints import Hints
 from simpul.queue.id_parts import add_progress, parts_of
@@ -18,8 +17,6 @@ from simpul.transport.request_id import new_request_id
 
 def kicking(source: Source, ids: Iterable[str], hints: Hints) -> Flow[int]:
     """Returns how many of the messages were delayed."""
-    if isinstance(ids, Mapping) and ("ids" in ids or "id" in ids):
-        warn_once("kick", 'kick takes the keys of a dictionary for ids. Pass a list, as in kick(["reminder-7"]).')
     kicked = 0
     try:
         for part in parts_of(ids):
