@@ -50,3 +50,17 @@ def test_long_cause_is_cut_to_300_characters() -> None:
 )
 def test_thrown_object_on_several_lines_becomes_one_line(printed: str, cause: str) -> None:
     assert cause_in(f"/srv/job.js:1\nthrow problem;\n^\n{printed}\n\nNode.js v20.20.2") == cause
+
+
+def test_long_message_leaves_room_for_its_cause() -> None:
+    message = "Error: query failed" + "\nselect a long list of columns" * 20
+    cause = cause_in(f"{message}\n    at run (/srv/job.js:1:2) {{\n  [cause]: 'disk full'\n}}")
+    assert cause.startswith("Error: query failed select")
+    assert cause.endswith("; caused by 'disk full'")
+    assert len(cause) <= 300
+
+
+@pytest.mark.parametrize("title", ["Timeout: no response", "PaymentDeclined", "card expired"])
+def test_last_error_is_blamed_whatever_its_name(title: str) -> None:
+    frame = "    at run (/srv/job.js:1:2)"
+    assert cause_in(f"TypeError: survived\n{frame}\nretrying\n{title}\n{frame}") == title
