@@ -208,6 +208,24 @@ def test_errors_that_differ_in_numbers_and_ids_are_one_group_and_an_http_status_
     assert (found["total"], found["examined"], found["others"]) == (10, 10, 0)
 
 
+@pytest.mark.parametrize(
+    "errors",
+    [
+        [
+            f"./scripts/send-invoice.js ended with exit code 1: {'Error: the mail was refused: ' * 2}{end}"
+            for end in "xy"
+        ],
+        [f"{'a long story ' * 150}{end}" for end in "xy"],
+        [f"sh ended with exit code {code}" for code in (1, 137)],
+    ],
+)
+def test_errors_that_differ_only_at_their_end_are_separate_groups(
+    node: NodeProcess, topic: str, errors: list[str]
+) -> None:
+    fail(node, topic, errors)
+    assert [group["error"] for group in node.ok("/queue/dead-groups", topic=topic)["groups"]] == errors
+
+
 def test_errors_that_differ_in_email_addresses_are_one_group(node: NodeProcess, topic: str) -> None:
     addresses = ("ann@example.com", "b.o+b7@mail.example.org", "zoë@bücher.example", "o'neil@a.test", "status@a.test")
     unknown = [f"Refused: {{{address!r}: (550, '<{address}> is unknown')}}" for address in addresses]
