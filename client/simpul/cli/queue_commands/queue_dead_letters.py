@@ -174,7 +174,8 @@ def purge(
     source, hints = topic_of(topic, subscription, url), PrintedHints(ids)
     if not yes:
         require_input()
-        click.confirm(escaped(f"Remove {_describe_purge(source, state, ids, group)}?"), abort=True, err=True)
+        later = "" if ids else " Any that arrive before you confirm are removed too."
+        click.confirm(escaped(f"Remove {_describe_purge(source, state, ids, group)}?{later}"), abort=True, err=True)
     requests = Purge(source, hints)
     count = source._client._run(requests.run(state, ids or None, group))
     print_count(source, count, group, hints)
