@@ -89,7 +89,10 @@ def test_cleanup_in_a_dead_letter_topic_is_shown_as_failed(page: Page, node: Nod
     wait_until(lambda: ready_count(node, "graves") == 2 and not node.get("/queue/moving").json["dead"], "the move")
     open_page(page, "topics", "graves")
     page.get_by_role("link", name="order~").click()
-    expect(event(page, "Cleanup job")).to_contain_text(re.compile(r"^failed.*cleanup-.*bank is closed"))
+    expect(event(page, "Cleanup job")).to_contain_text(re.compile(r"^failed.*~.*bank is closed"))
+    event(page, "Cleanup job").get_by_role("link").click()
+    expect(page.get_by_role("status")).to_contain_text("It died in moving")
+    expect(page.get_by_role("button", name="Redrive")).to_be_enabled()
 
 
 def ship() -> None:

@@ -44,18 +44,22 @@ async function readMessages(queue, ids) {
 
 const byId = (messages) => new Map(messages.map((message) => [message.id, message]));
 
-/** The released cleanups by id. One that is gone may have moved to its `deadLetterTopic`, as the message `movedId`. */
+/** A dead letter that has moved leaves a finished record, or nothing if its job is not kept. */
+const mayHaveMoved = ({ state, finished_ms }) => state === "gone" || (state === "dead" && Boolean(finished_ms));
+
+/** The released cleanups by id. One may have moved to its `deadLetterTopic`, as the message `movedId`. */
 export async function loadCleanups(queue, cleanups) {
   const ids = cleanups.filter((cleanup) => cleanup.released).map((cleanup) => cleanup.id);
   const messages = await readMessages(queue, ids.toReversed()).catch(noneIfForbidden);
-  const gone = messages.filter(({ state }) => state === "gone");
-  if (!gone.length) return byId(messages);
+  const candidates = messages.filter(mayHaveMoved);
+  if (!candidates.length) return byId(messages);
   const { settings } = await get(nameIn("/queue", queue.topic), { subscription: queue.subscription });
   const topic = settings.dead_letter_topic;
   if (!topic) return byId(messages);
-  for (const cleanup of gone) cleanup.deadLetterTopic = topic;
-  for (const cleanup of gone.slice(0, SINGLE_READS_MAX)) {
-    const [letter] = await post("/queue/search", { topic, text: `${cleanup.id}~` }).then((page) => page.messages, noneIfForbidden);
+  for (const cleanup of candidates) cleanup.deadLetterTopic = topic;
+  for (const cleanup of candidates.slice(0, SINGLE_READS_MAX)) {
+    const letters = await post("/queue/search", { topic, text: `${cleanup.id}~` }).then((page) => page.messages, noneIfForbidden);
+    const letter = letters.find(({ id }) => id.startsWith(`${cleanup.id}~`));
     if (letter) Object.assign(cleanup, failureOf(letter), { state: "dead", movedId: letter.id });
   }
   return byId(messages);
