@@ -23,7 +23,7 @@ CONSOLE_PAGES = {
     ("caches",): "Near cache hit rate",
     ("waits",): "bob",
     ("schedules",): "Run now",
-    ("cluster",): "Roll back",
+    ("cluster",): "Loaded here",
     ("audit",): "Admin actions",
 }
 """Each with a text that appears when the page has loaded."""

@@ -58,7 +58,7 @@ def test_rerun_button_shows_what_runs_again_and_asks_about_signals(page: Page, n
     dialog.get_by_label("approved").select_option("drop")
     dialog.get_by_label("paid").select_option("keep")
     dialog.get_by_role("button", name="Rerun").click()
-    expect(dialog.get_by_role("status")).to_have_text("The job runs 2 steps again.")
+    expect(dialog.get_by_role("status")).to_have_text("The job repeats 2 stored steps, and then runs to its end.")
     dialog.get_by_role("button", name="Close").click()
     expect(page.locator(".history .subject")).to_have_text(["Job", "Step extract", "Signal paid", "Job"])
     expect(event(page, "from the step “price”").locator(".state")).to_have_text("rerun")

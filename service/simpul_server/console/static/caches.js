@@ -36,13 +36,13 @@ function Statistics() {
 }
 
 function Value({ cacheKey, found, onDone }) {
-  const remove = async () => {
+  const remove = async (_, post) => {
     await post("/cache/invalidate", { key: cacheKey });
     return "It is removed from all nodes.";
   };
   if (!found.found) return html`<p role="status">There is no value for ${escaped(cacheKey)}.</p>`;
   return html`<section class="found" role="status"><${Json} value=${found} />
-    <${Action} label="Invalidate" danger question=${`Remove ${cacheKey} from all nodes?`} run=${remove} onDone=${onDone} /></section>`;
+    <${Action} label="Invalidate" danger question=${`Remove ${cacheKey} from all nodes, also if it has been overwritten since it was shown?`} run=${remove} onDone=${onDone} /></section>`;
 }
 
 const SELECTORS = [["tag", "Tag"], ["prefix", "Prefix"]];
@@ -84,6 +84,6 @@ export function Caches() {
     <${CacheKeys} changes=${changes} onRefresh=${refresh} onKey=${onKey} />
     <h2>Remove many</h2>
     <div class="actions">${SELECTORS.map(([name, title]) => html`<${Action} label=${`Invalidate by ${name}`} danger fields=${[{ name, title }]}
-      question=${`Remove all values with this ${name} from all nodes?`} onDone=${refresh}
-      run=${async (values) => `${plural((await post("/cache/invalidate", values)).invalidated, "value")} removed.`} />`)}</div></div>`;
+      question=${`Remove all values with this ${name} from all nodes? They are not counted first.`} onDone=${refresh}
+      run=${async (values, post) => `${plural((await post("/cache/invalidate", values)).invalidated, "value")} removed.`} />`)}</div></div>`;
 }

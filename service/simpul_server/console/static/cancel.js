@@ -1,20 +1,13 @@
 // The button that cancels a job, and what a cancel does to the job's family.
 
 import { html } from "./vendor/htm-preact.js";
-import { Action } from "./action.js";
+import { Action, listed } from "./action.js";
 import { post } from "./api.js";
 import { escaped } from "./escapes.js";
 import { withHints } from "./hints.js";
 import { useLive } from "./live.js";
 import { Problem, plural } from "./parts.js";
 import { childCount, isOpen } from "./waits.js";
-
-const NAMED_MAX = 10;
-
-function listed(texts, separator) {
-  const hidden = texts.length - NAMED_MAX;
-  return texts.slice(0, NAMED_MAX).join(separator) + (hidden > 0 ? `${separator}${hidden} more` : "");
-}
 
 function effectsOf({ state, journal: { steps = [], cleanups = [] } = {}, message: { headers = {} } }) {
   const held = cleanups.filter((cleanup) => !cleanup.released).map(({ name }) => `“${name}”`);
@@ -40,7 +33,7 @@ function Effects({ about, id }) {
 }
 
 export function Cancel({ about, id, onDone }) {
-  const cancel = async () => {
+  const cancel = async (_, post) => {
     const { cancelled, state, elsewhere, warning } = await post("/queue/cancel", { ...about, id });
     if (!cancelled) return withHints(`Too late: it is ${state}.`, about, { elsewhere });
     const outcome = state === "cancelling" ? "Its worker is asked to stop. It is not delivered again." : "It is cancelled.";

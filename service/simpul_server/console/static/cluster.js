@@ -3,7 +3,7 @@
 import { html } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
 import { BASE } from "./base-url.js";
-import { get, post } from "./api.js";
+import { get } from "./api.js";
 import { useLive } from "./live.js";
 import { ACTIONS, Advice, Json, Name, Problem, Table, duration, moment } from "./parts.js";
 
@@ -19,26 +19,32 @@ export function UnfinishedUpgrade({ cluster }) {
   </div>`;
 }
 
-function Scripts() {
-  const { value, error, reload } = useLive(() => get("/scripts"), []);
-  if (!value) return html`<${Problem} error=${error} />`;
-  const activate = (version) => async () => {
+/** A rollback names its version too, because "the previous one" changes with every activation. */
+function Activate({ scriptSet: { id: version, state }, scripts, onDone }) {
+  const isRollback = state === "former";
+  const activate = async (_, post) => {
     await post("/scripts/activate", { version });
     return `All nodes run ${version} now.`;
   };
-  const rollBack = async () => `All nodes run ${(await post("/scripts/rollback", {})).version} now.`;
-  const stage = async () => `${(await post("/scripts/stage", { version: value.shipped })).version} is loaded into Redis. Activate it next.`;
+  const action = isRollback ? `Roll all nodes back to ${version}?` : `Activate ${version} on all nodes?`;
+  const undoing = scripts.auto_activates && version !== scripts.shipped ? " With SIMPUL_SCRIPTS_AUTO=1, the leader then activates the installed set again." : "";
+  return html`<${Action} label=${isRollback ? "Roll back" : "Activate"} danger=${isRollback} question=${action + undoing} run=${activate} onDone=${onDone} />`;
+}
+
+function Scripts() {
+  const { value, error, reload } = useLive(() => get("/scripts"), []);
+  if (!value) return html`<${Problem} error=${error} />`;
+  const stage = async (_, post) => `${(await post("/scripts/stage", { version: value.shipped })).version} is loaded into Redis. Activate it next.`;
   return html`<${Problem} error=${error} />
     <${Table} label="Script sets" rows=${byId(value.sets)} none="None." columns=${[
       ["Version", (row) => html`<code>${row.id}</code>`],
       ["State", (row) => row.state],
       ["Staged", (row) => moment(row.staged_at_ms)],
       ["Loaded here", (row) => row.loaded || "yes"],
-      [ACTIONS, (row) => row.state !== "active" && html`<${Action} label="Activate" question=${`Activate ${row.id} on all nodes?`} run=${activate(row.id)} onDone=${reload} />`],
+      [ACTIONS, (row) => row.state !== "active" && html`<${Activate} scriptSet=${row} scripts=${value} onDone=${reload} />`],
     ]} />
     <div class="actions">
       ${!(value.shipped in value.sets) && html`<${Action} label="Stage the scripts of this node" question=${`Load ${value.shipped} into Redis? Nothing runs it yet.`} run=${stage} onDone=${reload} />`}
-      <${Action} label="Roll back" danger question="Roll all nodes back to the previous script set?" run=${rollBack} onDone=${reload} />
     </div>`;
 }
 

@@ -1,8 +1,9 @@
 // The dead letters of a topic, grouped by their error.
 
-import { html } from "./vendor/htm-preact.js";
+import { html, useMemo } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
 import { post } from "./api.js";
+import { distinguished } from "./group-names.js";
 import { Hints } from "./hints.js";
 import { Failure, Redrive, purge } from "./messages.js";
 import { useLive } from "./live.js";
@@ -12,25 +13,37 @@ import { ACTIONS, Link, Problem, Table, count, moment, pathOfJob, plural } from 
 const EVERY_MS = 30_000;
 const LETTERS_PER_INTERVAL = 25_000;
 const SLOWDOWN_MAX = 10;
+const NAME_CHARS_MAX = 500;
+
+function withDistinctNames(groups) {
+  const errors = distinguished(groups.map((group) => group.error));
+  const reasons = distinguished(groups.map((group) => group.reason));
+  return groups.map((group, at) => ({ ...group, error: errors[at], reason: reasons[at] }));
+}
 
 function ForGroup({ about, group, onDone }) {
-  const which = { ...about, group: group.group };
-  const them = `${plural(group.count, "dead letter")} with errors like “${(group.error || group.reason).slice(0, 200)}”`;
+  // A node lists all ids of a small group.
+  const isListed = group.ids.length === group.count;
+  const which = isListed ? { ...about, ids: group.ids.toReversed() } : { ...about, group: group.group };
+  const later = isListed ? "" : " Any that have joined the group since may be included.";
+  const remove = (_, post) => purge(post, { ...which, state: "dead" }, group.count);
+  const them = `${plural(group.count, "dead letter")} with errors like “${(group.error || group.reason).slice(0, NAME_CHARS_MAX)}”`;
   return html`<div class="actions">
     <${Link} class="button" to=${pathOfJob(about, group.ids[0])}>See one<//>
-    <${Redrive} label="Redrive group" question=${`Deliver ${them} again?`} which=${which} most=${group.count} onDone=${onDone} />
-    <${Action} label="Remove group" danger question=${`Remove ${them} permanently? Any that joined the group since are removed too.`} run=${() => purge(which, group.count)} onDone=${onDone} />
+    <${Redrive} label="Redrive group" question=${`Deliver ${them} again?${later}`} which=${which} most=${group.count} onDone=${onDone} />
+    <${Action} label="Remove group" danger question=${`Remove ${them} permanently?${later}`} run=${remove} onDone=${onDone} />
   </div>`;
 }
 
 export function DeadGroups({ about, total, changes, onChange }) {
   const slowdown = Math.min(total / LETTERS_PER_INTERVAL, SLOWDOWN_MAX);
   const { value, error } = useLive(() => post("/queue/dead-groups", about), [], EVERY_MS, changes, slowdown);
+  const groups = useMemo(() => value && withDistinctNames(value.groups), [value]);
   const hints = html`<${Hints} about=${about} response=${value ?? undefined} />`;
   if (!total) return html`<div>${hints}</div>`;
   return html`<div>${hints}<h2>By error</h2>
     <${Problem} error=${error} />
-    ${!error && html`<${Table} label="By error" rows=${value?.groups} none="None." idOf=${(group) => group.group} columns=${[
+    ${!error && html`<${Table} label="By error" rows=${groups} none="None." idOf=${(group) => group.group} columns=${[
       ["Letters", (group) => html`<strong>${count(group.count)}</strong>`, true],
       ["Error", (group) => html`<${Failure} ...${group} />`],
       ["Last", (group) => html`${moment(group.last_ms)}${group.count > 1 && html`<small>first\u00a0${moment(group.first_ms)}</small>`}`],

@@ -1,14 +1,36 @@
-// The button that takes a lock away from its holders.
+// The button that ends the holds which a lock's page shows. A later hold has another token, and stays.
 
 import { html } from "./vendor/htm-preact.js";
-import { Action } from "./action.js";
-import { post } from "./api.js";
+import { Action, listed } from "./action.js";
+import { plural } from "./parts.js";
 
-export function ForceRelease({ resource, onDone }) {
-  const release = async ({ reason }) => {
-    await post("/lock/force-release", { resource, reason });
-    return "The lock is free, and the next in its queue gets it. Its holder learns it when it renews: only the fencing token stops its writes until then.";
+const namesOf = (holds) => listed(holds.map(({ owner, token }) => `${owner} (token ${token})`), ", ");
+
+/** Whether the hold still existed. */
+async function endHold(post, request) {
+  try {
+    await post("/lock/force-release", request);
+    return true;
+  } catch (error) {
+    if (error.code !== "no_such_hold") throw error;
+    return false;
+  }
+}
+
+export function ForceRelease({ resource, holders, holderCount, onDone }) {
+  const release = async ({ reason }, post) => {
+    const [released, ended] = [[], []];
+    for (const { owner, token } of holders) {
+      const existed = await endHold(post, { resource, reason, owner, token });
+      (existed ? released : ended).push({ owner, token });
+    }
+    const sentences = [
+      released.length > 0 && `Released: ${namesOf(released)}. A holder learns this when it renews. Until then, only the fencing token stops its writes.`,
+      ended.length > 0 && `Not released, because the hold had already ended or was upgraded: ${namesOf(ended)}.`,
+    ];
+    return sentences.filter(Boolean).join(" ");
   };
+  const others = holderCount > holders.length ? ` ${plural(holderCount - holders.length, "further hold", "stay")}.` : "";
   return html`<${Action} label="Force release" danger fields=${[{ name: "reason", title: "Reason, for the history and the audit log" }]}
-    question=${`Take ${resource} away from its holders? They may still be working.`} run=${release} onDone=${onDone} />`;
+    question=${`Take ${resource} away from ${namesOf(holders)}? A holder may still be working.${others}`} run=${release} onDone=${onDone} />`;
 }

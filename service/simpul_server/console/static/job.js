@@ -1,6 +1,6 @@
 // One message: its state, progress and outcome.
 
-import { html } from "./vendor/htm-preact.js";
+import { html, useState } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
 import { parse, post, stringify } from "./api.js";
 import { escaped } from "./escapes.js";
@@ -101,7 +101,7 @@ function Facts({ about, job }) {
 }
 
 function SendSignal({ about, id, names, onDone }) {
-  const send = async ({ name, data }) => {
+  const send = async ({ name, data }, post) => {
     const { outcome } = await post("/queue/signal", { ...about, id, name, data: parse(data) });
     return outcome === "stored" ? `The signal “${name}” is sent.` : `The job does not get it: ${NOT_SIGNALLED[outcome] ?? outcome}.`;
   };
@@ -114,21 +114,24 @@ function Actions({ about, job, onDone }) {
   const { id, state, message, journal } = job;
   const signals = UNFINISHED.includes(state) ? [...new Set(journal?.steps.flatMap(signalsOf))] : [];
   const isDead = isRedrivable(job);
-  const copy = async ({ data }) => {
+  const copy = async ({ data }, post) => {
     // A copy is no child and no cleanup.
     const headers = message.headers && Object.fromEntries(Object.entries(message.headers).filter(([name]) => !RELATIONS.test(name)));
     // Notes describe the payload, so they may be wrong for an edited one.
     const notes = stringify(parse(data)) === stringify(message.data) ? message.notes : undefined;
-    const published = await post("/queue/publish", { topic: about.topic, data: parse(data), notes, key: message.key, headers, priority: message.priority });
+    const options = { notes, headers, key: message.key, priority: message.priority, keep_finished_ms: job.keep_finished_ms ?? undefined };
+    const published = await post("/queue/publish", { topic: about.topic, data: parse(data), ...options });
     return html`Published as <${JobLink} topic=${about} id=${published.id} />.`;
   };
+  const reach = about.subscription ? `, for every subscription of ${about.topic}` : "";
+  const copyQuestion = `Publish a new message with this content${reach}? It does not inherit a delay or an expiry. The old one stays where it is.`;
   return html`<div class="actions">
     ${signals.length > 0 && html`<${SendSignal} about=${about} id=${id} names=${signals} onDone=${onDone} />`}
     ${isDead && html`<${RedriveSome} about=${about} state=${listOf(job)} rows=${[job]} onDone=${onDone} />`}
-    ${isDead && journal && html`<${Action} danger label="Restart" disabled=${isRestartSkipped(job)} question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} run=${() => redrive({ ...about, ids: [id], restart: true })} onDone=${onDone} />`}
+    ${isDead && journal && html`<${Action} danger label="Restart" disabled=${isRestartSkipped(job)} question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} run=${(_, post) => redrive(post, { ...about, ids: [id], restart: true })} onDone=${onDone} />`}
     ${UNFINISHED.includes(state) && html`<${Cancel} about=${about} id=${id} onDone=${onDone} />`}
-    <${ForSome} about=${about} state=${listOf(job)} ids=${[id]} onDone=${onDone} />
-    <${Action} label="Publish a copy" question="Publish a new message with this content? The old one stays where it is." fields=${[{ name: "data", title: "JSON", value: stringify(message.data, 2), isLong: true }]} run=${copy} />
+    <${ForSome} about=${about} state=${listOf(job)} targets=${[{ id, state: listOf(job) }]} onDone=${onDone} />
+    <${Action} label="Publish a copy" question=${copyQuestion} fields=${[{ name: "data", title: "JSON", value: stringify(message.data, 2), isLong: true }]} run=${copy} />
   </div>`;
 }
 
@@ -175,14 +178,20 @@ function Details({ about, job, onDone }) {
 
 export function Job({ about, id }) {
   const { value: job, error, reload } = useLive(() => post("/queue/find", { ...about, id }), []);
+  const [hasActed, setActed] = useState(false);
+  const onDone = () => {
+    setActed(true);
+    reload();
+  };
+  const isGone = hasActed && error?.code === "message_unknown";
   const list = job && listOf(job);
   return html`<div><p><${Link} to=${pathOf(about, list ?? "ready")}>Back to <${Name}>${titleOf(about)}<//><//></p>
     <h2>Job <${Whole}>${id}<//></h2>
-    <${Problem} error=${error} />
+    ${isGone ? html`<div role="status" class="notice">It is no longer stored in this topic.</div>` : html`<${Problem} error=${error} />`}
     ${job && html`<${Status} job=${job} />
       <${Hints} about=${about} response=${job} />
-      <${Actions} about=${about} job=${job} onDone=${reload} />
+      <${Actions} about=${about} job=${job} onDone=${onDone} />
       <${Repairs} about=${about} job=${job} />
       <${Facts} about=${about} job=${job} />
-      <${Details} about=${about} job=${job} onDone=${reload} />`}</div>`;
+      <${Details} about=${about} job=${job} onDone=${onDone} />`}</div>`;
 }

@@ -5,7 +5,7 @@ import { Action } from "./action.js";
 import { post } from "./api.js";
 import { useCursor, useLive } from "./live.js";
 import { Name, Problem, Table, count, plural, titleOf } from "./parts.js";
-import { valueOf } from "./settings.js";
+import { numberOf } from "./setting-values.js";
 
 const HINTS = {
   key_concurrency: "Messages of this key in flight at a time",
@@ -23,11 +23,11 @@ export async function limitsOf(about, key, settings) {
 /** Changes the limits of the key `limited`, or asks for a key. Only fields that the user has changed are sent. */
 export function ChangeKeyLimits({ about, limited, onDone }) {
   const textOf = (name) => String(limited?.[name] ?? "");
-  const save = async (values) => {
+  const save = async (values, post) => {
     const key = limited?.key ?? values.key;
     const changed = NAMES.filter((name) => values[name].trim() !== textOf(name));
     if (!changed.length) return "Nothing was changed.";
-    const limits = Object.fromEntries(changed.map((name) => [name, valueOf(name, values[name].trim())]));
+    const limits = Object.fromEntries(changed.map((name) => [name, numberOf(name, values[name].trim())]));
     await post("/queue/configure-keys", { ...about, limits: [{ key, ...limits }] });
     return `${key}: ${changed.map((name) => `${name} is ${limits[name] ?? "that of the topic"}`).join(", ")}.`;
   };

@@ -7,7 +7,7 @@ import { escaped } from "./escapes.js";
 import { Hints, withHints } from "./hints.js";
 import { Cancel } from "./cancel.js";
 import { useCursor, useLive } from "./live.js";
-import { ACTIONS, Excerpt, JobLink, Json, Name, Problem, Table, TopicLink, duration, moment, plural, preciseDuration, titleOf } from "./parts.js";
+import { ACTIONS, Excerpt, JobLink, Json, Name, Problem, Table, TopicLink, count, duration, moment, plural, preciseDuration, titleOf } from "./parts.js";
 import { errorOfStep, retryErrorOf, waitsOf } from "./waits.js";
 
 export const STATE_TITLES = { ready: "Ready", delayed: "Delayed", inflight: "In flight", waiting: "Behind an ordering key", dead: "Dead letters", finished: "Finished" };
@@ -54,7 +54,7 @@ function Payload({ row: { call, message }, isWrapped }) {
 }
 
 /** Redrives up to `most` dead letters. It stops there, because they may die again meanwhile. */
-export async function redrive(which, most) {
+export async function redrive(post, which, most) {
   let done = 0;
   const warnings = new Set();
   for (;;) {
@@ -73,33 +73,53 @@ export async function redrive(which, most) {
 
 export const RESTART_EFFECT = "Stored steps and signals are forgotten, so every step runs again, with new children.";
 
-export const Redrive = ({ which, most, ...action }) => html`<${Action} run=${({ restart }) => redrive(restart ? { ...which, restart: true } : which, most)} ...${action}>
+export const Redrive = ({ which, most, ...action }) => html`<${Action} run=${({ restart }, post) => redrive(post, restart ? { ...which, restart: true } : which, most)} ...${action}>
   <label class="choice"><input type="checkbox" name="restart" /> Restart durable jobs<small>${RESTART_EFFECT}</small></label><//>`;
 
 /** Removes messages until about `most` are gone. It stops there, because others may come meanwhile. */
-export async function purge(which, most = Infinity) {
-  let done = 0;
-  let first;
+async function purgePages(post, which, most) {
+  let removed = 0;
+  let firstResponse;
   for (;;) {
     const response = await post("/queue/purge", which);
-    const { purged, more, inflight = [] } = response;
-    first ??= response;
-    done += purged;
-    const running = inflight.length ? ` ${plural(inflight.length, "message", "stay")}: what is in flight can only be cancelled.` : "";
-    if (!more || done >= most) return withHints(`${plural(done, "message")} removed.${running}`, which, first);
+    firstResponse ??= response;
+    removed += response.purged;
+    if (!response.more) return { removed, firstResponse };
+    if (removed >= most) return { removed, firstResponse, hasMore: !which.ids };
   }
 }
 
-/** Leaves a dead or finished job that runs again since the page showed it, as after a redrive or a rerun. */
-const purgeShown = (which, state) => purge(state === "dead" || state === "finished" ? { ...which, state } : which);
+export async function purge(post, which, most = Infinity) {
+  const { removed, firstResponse, hasMore } = await purgePages(post, which, most);
+  return withHints(`${plural(removed, "message")} removed.${hasMore ? " There are more than the page had counted, and the rest stay." : ""}`, which, firstResponse);
+}
+
+/** Removes those of the messages that are still in the state in which the page showed them. `targets`: the `id` and `state` of each. */
+async function purgeShown(post, about, targets) {
+  const resting = targets.filter(({ state }) => state !== "inflight");
+  let total = 0;
+  let hinting;
+  for (const state of new Set(resting.map((target) => target.state))) {
+    const ids = resting.filter((target) => target.state === state).map(({ id }) => id);
+    const { removed, firstResponse } = await purgePages(post, { ...about, state, ids }, Infinity);
+    total += removed;
+    if (firstResponse.elsewhere) hinting = firstResponse;
+  }
+  const sentences = [
+    `${plural(total, "message")} removed.`,
+    total < resting.length && `${plural(resting.length - total, "message")} had changed state or ended since the page was loaded.`,
+    resting.length < targets.length && `${plural(targets.length - resting.length, "message", "stay")}: what is in flight can only be cancelled.`,
+  ];
+  return withHints(sentences.filter(Boolean).join(" "), about, hinting);
+}
 
 /** For the id of each of the first delayed messages, or of those in `ids`: whether it is a job that waits in a step. */
-async function readSuspended(about, ids) {
+async function readSuspended(post, about, ids) {
   const suspended = new Map(ids?.map((id) => [id, false]));
   let offset = 0;
   while (offset < (ids?.length ?? PER_REQUEST)) {
     const which = ids ? { ids: ids.slice(offset, offset + PEEK_MAX) } : { state: "delayed", offset };
-    const { messages, next, now_ms } = await describe(about, { ...which, max: PEEK_MAX });
+    const { messages, next, now_ms } = await post("/queue/peek", { ...about, ...which, max: PEEK_MAX, describe: true });
     for (const row of messages) suspended.set(row.id, waitsOf(row.waits, now_ms) !== "");
     if (next == null) break;
     offset = ids ? offset + next : next;
@@ -113,8 +133,8 @@ export const attemptsOf = ({ attempts = 0, max_deliveries }) => (max_deliveries 
 const KICK_LIMIT = "This does not end a job's sleep, a step's backoff, or a wait for a signal or for children.";
 
 /** A kicked job that waits in a step runs up to that step, and is suspended again. So these are counted separately. */
-async function kick(about, chosen) {
-  const messages = await readSuspended(about, chosen);
+async function kick(post, about, chosen) {
+  const messages = await readSuspended(post, about, chosen);
   const kickThose = async (areSuspended) => {
     const ids = messages.filter(([, isSuspended]) => isSuspended === areSuspended).map(([id]) => id);
     return (await post("/queue/kick", { ...about, ids })).kicked;
@@ -151,26 +171,37 @@ export function RedriveSome({ about, state, rows, suffix = "", onDone }) {
   return html`<${Redrive} label=${`Redrive${suffix}`} question=${question} which=${{ ...about, ids }} onDone=${onDone} disabled=${rows.every((row) => row.redrive_skip)} />`;
 }
 
-/** The other buttons for the messages with these `ids`, all in one state. `suffix` ends each label. */
-export function ForSome({ about, state, ids, suffix = "", onDone }) {
-  const which = { ...about, ids };
+/** The other buttons for these `targets`, each an `id` and its `state`. `state`: the one that they share, if any. `suffix` ends each label. */
+export function ForSome({ about, state, targets, suffix = "", onDone }) {
+  const ids = targets.map(({ id }) => id);
   const them = namesOf(ids);
   const shared = { onDone, disabled: !ids.length };
   return html`
-    ${state === "delayed" && html`<${Action} label=${`Deliver${suffix} now`} question=${`Make ${them} ready now? ${KICK_LIMIT}`} run=${() => kick(about, ids)} ...${shared} />`}
-    ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?${removalNote(state)}`} run=${() => purgeShown(which, state)} ...${shared} />`}`;
+    ${state === "delayed" && html`<${Action} label=${`Deliver${suffix} now`} question=${`Make ${them} ready now? ${KICK_LIMIT}`} run=${(_, post) => kick(post, about, ids)} ...${shared} />`}
+    ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?${removalNote(state)}`} run=${(_, post) => purgeShown(post, about, targets)} ...${shared} />`}`;
 }
 
-/** `counts`: of the topic's messages by state. `letters`: the moved letters that the page shows. */
-function ForAll({ about, state, counts, letters, onDone }) {
-  const total = counts?.[state];
-  const sendBack = `Send every dead letter in ${titleOf(about)} back to the topic in which it died? That includes ${sourcesOf(letters)}, and any other topic whose letters are here.`;
-  const all = total == null ? "all finished messages" : `${plural(total, state === "dead" ? "dead letter" : `${state} message`)}`;
+/** What the buttons for a whole list act on. If the page shows all of it, that is exactly its `ids`. Otherwise it is the state. */
+function scopeOf(about, state, total, ids) {
+  const noun = state === "dead" ? "dead letter" : `${state} message`;
+  if (ids) return { them: `the ${plural(ids.length, noun)} of ${titleOf(about)} on this page`, later: "" };
+  const counted = total == null ? "" : ` The page counted ${count(total)}.`;
+  return { them: `all ${noun}s of ${titleOf(about)}`, later: `${counted} Any that have arrived since are included.` };
+}
+
+/** `counts`: of the topic's messages by state. `letters`: the moved letters that the page shows. `ids`: given if it shows the whole list. */
+function ForAll({ about, state, counts, letters, ids, onDone }) {
+  const total = ids?.length ?? counts?.[state];
+  const { them, later } = scopeOf(about, state, total, ids);
+  const sendBack = `Send every dead letter in ${titleOf(about)} back to the topic in which it died? That includes ${sourcesOf(letters)}, and any other topic whose letters are here when you confirm.`;
+  const redriveQuestion = ids ? `Deliver ${them} again?` : `Deliver the oldest ${plural(total ?? 0, "dead letter")} of ${titleOf(about)} again?`;
+  const kickQuestion = `Deliver ${them} now?${later}${ids ? "" : ` This takes the first ${count(PER_REQUEST)}.`} ${KICK_LIMIT}`;
+  const purgeAll = (_, post) => (ids ? purgeShown(post, about, ids.map((id) => ({ id, state }))) : purge(post, { ...about, state }, total));
   return html`
-    ${state === "dead" && html`<${Redrive} label="Redrive all" question=${`Deliver ${all} of ${titleOf(about)} again?`} which=${about} most=${total} onDone=${onDone} disabled=${!total} />`}
+    ${state === "dead" && html`<${Redrive} label="Redrive all" question=${redriveQuestion} which=${{ ...about, ids }} most=${total} onDone=${onDone} disabled=${!total} />`}
     ${counts && letters.length > 0 && html`<${Redrive} label="Redrive all" question=${sendBack} which=${about} most=${counts.ready + counts.waiting + counts.dead} onDone=${onDone} />`}
-    ${state === "delayed" && html`<${Action} label="Deliver all now" question=${`Deliver the delayed messages of ${titleOf(about)} now, up to ${PER_REQUEST} at a time? ${KICK_LIMIT}`} run=${() => kick(about)} onDone=${onDone} />`}
-    <${Action} label="Purge" danger question=${`Remove ${all} of ${titleOf(about)} permanently? This cannot be undone.${removalNote(state)}`} run=${() => purge({ ...about, state }, total)} onDone=${onDone} disabled=${total === 0} />`;
+    ${state === "delayed" && html`<${Action} label="Deliver all now" question=${kickQuestion} run=${(_, post) => kick(post, about, ids)} onDone=${onDone} />`}
+    <${Action} label="Purge" danger question=${`Remove ${them} permanently?${later} This cannot be undone.${removalNote(state)}`} run=${purgeAll} onDone=${onDone} disabled=${total === 0} />`;
 }
 
 function timeOf(state, row, nowMs) {
@@ -216,6 +247,7 @@ export function MessageTable({ about, state, label, rows, nowMs, none, onChange,
   const commonState = state ?? (states.size === 1 ? [...states][0] : undefined);
   const canRedrive = (row) => commonState === "dead" || isMovedLetter(row, state ?? row.state);
   const redrivable = rows?.filter((row) => selected.includes(row.id) && canRedrive(row));
+  const targets = rows?.filter((row) => selected.includes(row.id)).map((row) => ({ id: row.id, state: state ?? listOf(row) }));
   const columns = [
     isResting && [box("Select all of this page", shown), (row) => box(`Select ${row.id}`, [row.id])],
     ["Message", (row) => html`<${JobLink} topic=${about} id=${row.id} />
@@ -230,7 +262,7 @@ export function MessageTable({ about, state, label, rows, nowMs, none, onChange,
   ];
   return html`${isResting && shown.length > 0 && html`<div class="actions">
       ${hasAny(canRedrive) && html`<${RedriveSome} about=${about} state=${commonState} rows=${redrivable} suffix=" selected" onDone=${onDone} />`}
-      <${ForSome} about=${about} state=${commonState} ids=${selected} suffix=" selected" onDone=${onDone} />${children}
+      <${ForSome} about=${about} state=${commonState} targets=${targets} suffix=" selected" onDone=${onDone} />${children}
     </div>`}
     <${Table} label=${label} rows=${rows} none=${none} columns=${columns.filter(Boolean)} />`;
 }
@@ -241,9 +273,11 @@ export function Messages({ about, state, counts, changes, onChange }) {
   const load = () => describe(about, { state, offset: Number(offset), newest_first: isFinished });
   const { value, error } = useLive(load, [offset], isFinished ? FINISHED_EVERY_MS : undefined, changes);
   const letters = value?.messages.filter((row) => isMovedLetter(row, state)) ?? [];
+  const isWholeList = value && !Number(offset) && value.next == null;
+  const ids = isWholeList ? value.messages.map((row) => row.id) : undefined;
   return html`<div><h2>${STATE_TITLES[state]}</h2>
     <${Problem} error=${error} />
     ${!error && html`<${MessageTable} about=${about} state=${state} label=${STATE_TITLES[state]} rows=${value?.messages} nowMs=${value?.now_ms} none=${NO_MESSAGES[state]} onChange=${onChange}>
-      <${ForAll} about=${about} state=${state} counts=${counts} letters=${letters} onDone=${onChange} /><//>`}
+      <${ForAll} about=${about} state=${state} counts=${counts} letters=${letters} ids=${ids} onDone=${onChange} /><//>`}
     ${pager(value?.next)}</div>`;
 }

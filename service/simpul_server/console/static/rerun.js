@@ -1,6 +1,6 @@
 // The dialog that runs a job again from one of its steps. It first shows what will run again.
 
-import { html, useEffect, useState } from "./vendor/htm-preact.js";
+import { html, useEffect, useRef, useState } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
 import { post } from "./api.js";
 import { escaped } from "./escapes.js";
@@ -10,7 +10,6 @@ import { Problem, Whole, count, plural } from "./parts.js";
 /** Precedes the name of a signal in that of its input, which could otherwise hide a property of the form. */
 const SIGNAL_INPUT = "signal:";
 
-const send = (request) => post("/queue/rerun", request);
 const isPossible = (outcome) => outcome && (!outcome.reason || outcome.reason === "has_signals");
 
 function SignalChoice({ name }) {
@@ -27,7 +26,7 @@ function Preview({ request, preview: { outcome, error }, onPreview }) {
   useEffect(() => {
     let isShown = true;
     const show = (preview) => isShown && onPreview(preview);
-    send({ ...request, dry_run: true }).then(({ jobs }) => show({ outcome: jobs[0] }), (refusal) => show({ error: refusal }));
+    post("/queue/rerun", { ...request, dry_run: true }).then(({ jobs }) => show({ outcome: jobs[0] }), (refusal) => show({ error: refusal }));
     return () => {
       isShown = false;
       onPreview({});
@@ -37,8 +36,8 @@ function Preview({ request, preview: { outcome, error }, onPreview }) {
   if (!outcome) return html`<p class="quiet">Checking what would run again…</p>`;
   if (!isPossible(outcome)) return html`<p class="notice">This job cannot be rerun. ${escaped(explain(outcome))}</p>`;
   const { steps, step_count, signals } = outcome;
-  return html`<p><strong>${plural(step_count, "step")} will run again.</strong> Earlier effects are not undone, and unfinished children of these steps are cancelled. Dead ones can no longer be redriven.</p>
-    <ul class="rerun-steps" tabindex="0" aria-label="Steps that will run again">
+  return html`<p><strong>${plural(step_count, "stored step")} will run again, and so will every step that has no stored result yet.</strong> Earlier effects are not undone, and unfinished children of these steps are cancelled. Dead ones can no longer be redriven.</p>
+    <ul class="rerun-steps" tabindex="0" aria-label="Stored steps that will run again">
       ${steps.map((name) => html`<li><${Whole}>${name}<//></li>`)}
       ${step_count > steps.length && html`<li>and ${count(step_count - steps.length)} more</li>`}
     </ul>
@@ -51,13 +50,15 @@ function explain({ reason, detail }) {
 
 export function Rerun({ about, id, step, onDone }) {
   const [preview, setPreview] = useState({});
+  const latestPreview = useRef();
+  latestPreview.current = preview;
   // If somebody else reruns the job meanwhile, this request skips it.
   const request = { ...about, ids: [id], step: step.name, stored_before_ms: step.at_ms + 1 };
-  const rerun = async (inputs) => {
-    const chosen = (choice) => preview.outcome.signals.filter((name) => inputs[SIGNAL_INPUT + name] === choice);
-    const response = await send({ ...request, keep_signals: chosen("keep"), drop_signals: chosen("drop") });
+  const rerun = async (inputs, post) => {
+    const chosen = (choice) => latestPreview.current.outcome.signals.filter((name) => inputs[SIGNAL_INPUT + name] === choice);
+    const response = await post("/queue/rerun", { ...request, keep_signals: chosen("keep"), drop_signals: chosen("drop") });
     const [outcome] = response.jobs;
-    const text = outcome.reason ? `The job was not rerun. ${explain(outcome)}` : `The job runs ${plural(outcome.step_count, "step")} again.`;
+    const text = outcome.reason ? `The job was not rerun. ${explain(outcome)}` : `The job repeats ${plural(outcome.step_count, "stored step")}, and then runs to its end.`;
     return withHints(text, about, response);
   };
   return html`<${Action} danger label="Rerun" question=${`Run ${id} again from “${step.name}”?`} canConfirm=${isPossible(preview.outcome) ?? false} run=${rerun} onDone=${onDone}>
