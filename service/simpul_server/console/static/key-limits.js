@@ -4,7 +4,7 @@ import { html, useState } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
 import { post } from "./api.js";
 import { useCursor, useLive } from "./live.js";
-import { Name, Problem, Table, count, plural, titleOf } from "./parts.js";
+import { Name, Table, count, plural, titleOf } from "./parts.js";
 import { numberOf } from "./setting-values.js";
 
 const HINTS = {
@@ -50,11 +50,10 @@ export function KeyLimits({ about, total, changes, onChange }) {
     <form class="filters" onSubmit=${(event) => event.preventDefault()}>
       <label>Only the key <input value=${key} onInput=${(event) => setKey(event.target.value)} /></label>
     </form>
-    <${Problem} error=${error} />
-    <${Table} label="Limits of keys" rows=${rows} idOf=${(row) => row.key} none=${key ? "This key has no limits of its own." : "This page has no keys."} columns=${[
+    <${Table} label="Limits of keys" rows=${rows} error=${error} idOf=${(row) => row.key} none=${key ? "This key has no limits of its own." : "This page has no keys."} columns=${[
       ["Key", (row) => html`<${Name}>${row.key}<//>`],
       ...NAMES.map(limitColumn),
       ["Action", (row) => html`<${ChangeKeyLimits} about=${about} limited=${row} onDone=${onChange} />`],
     ]} />
-    ${(cursor || page?.cursor) && pager(page?.cursor)}</section>`;
+    ${(cursor || page?.cursor) && pager(page?.cursor, rows)}</section>`;
 }

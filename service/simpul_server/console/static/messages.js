@@ -279,5 +279,5 @@ export function Messages({ about, state, counts, changes, onChange }) {
     <${Problem} error=${error} />
     ${!error && html`<${MessageTable} about=${about} state=${state} label=${STATE_TITLES[state]} rows=${value?.messages} nowMs=${value?.now_ms} none=${NO_MESSAGES[state]} onChange=${onChange}>
       <${ForAll} about=${about} state=${state} counts=${counts} letters=${letters} ids=${ids} onDone=${onChange} /><//>`}
-    ${pager(value?.next)}</div>`;
+    ${pager(value?.next, value?.messages)}</div>`;
 }
