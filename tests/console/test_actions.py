@@ -6,7 +6,7 @@ from contextlib import contextmanager
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.console.helpers import HOUR_MS, add_dead_letters, confirm, open_page, ready_count, start
+from tests.console.helpers import HOUR_MS, add_dead_letters, changed_response, confirm, open_page, ready_count, start
 from tests.console.locators import event
 from tests.harness.support import NodeProcess
 
@@ -177,3 +177,15 @@ def test_job_that_an_action_has_ended_is_not_reported_as_an_error(page: Page, no
     expect(page.get_by_role("status")).to_contain_text("no longer stored")
     expect(page.get_by_role("alert")).to_have_count(0)
     assert ready_count(node, "unkept") == 0
+
+
+def test_rollback_names_the_script_set_that_was_shown(page: Page, node: NodeProcess) -> None:
+    sets = node.get("/scripts").json["sets"]
+    (active,) = sets.values()
+    with changed_response(page, "**/scripts", sets=sets | {"0123456789ab": active | {"state": "former"}}):
+        open_page(page, "cluster")
+        page.get_by_role("button", name="Roll back").click()
+        dialog = page.get_by_role("dialog")
+        expect(dialog).to_contain_text("back to 0123456789ab")
+        dialog.get_by_role("button", name="Roll back").click()
+        expect(dialog.get_by_role("alert")).to_contain_text("0123456789ab")  # the node has no such set
