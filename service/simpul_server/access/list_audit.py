@@ -52,6 +52,8 @@ def _is_visible(entry: AuditEntry, names: VisibleNames) -> bool:
         return names.sees("lock", request["resource"])
     if "topic" in request:
         return all(names.sees("queue", request[field]) for field in _TOPIC_FIELDS if field in request)
+    if entry.action.startswith("/cache/"):
+        return names.sees("cache", request.get("tag") or request["prefix"])
     if "prefix" in request:
         return names.sees_tenant_prefix(request["prefix"])
     return entry.action.startswith(_CLUSTER_ACTIONS) and all(map(names.sees_scope, request.get("allow", ())))

@@ -24,7 +24,8 @@ FILES_KEPT = 4
 REFUSALS_PER_S = 20
 TO_STANDARD_ERROR = "-"
 KEY_BYTES_PER_DAY = 4 << 20
-"""Length of the actions, and also of the refusals, that one key may write in a day. The files keep 20 times as much."""
+"""Length of the admin actions that one key may write in a day, and also of its routine actions and of its refusals.
+The files keep 20 times as much."""
 DAY_S = 86_400
 LATEST_BYTES_MAX = 100 << 10
 """Size of the actions, and also of the refusals, that are kept in memory for requests to the node."""
@@ -83,15 +84,35 @@ class AuditLog:
         """Recent actions and recent refusals, newest first."""
         return self._latest["did"].newest_first(), self._latest["refused"].newest_first()
 
-    def did(self, key_id: str, address: str, action: str, about: dict[str, Any], *, is_certain: bool = True) -> None:
-        """`is_certain`: whether it is known that the action took effect."""
-        self._write("did" if is_certain else "unknown", key_id, address, action, about)
+    def did(
+        self,
+        key_id: str,
+        address: str,
+        action: str,
+        about: dict[str, Any],
+        *,
+        is_certain: bool = True,
+        is_routine: bool = False,
+    ) -> None:
+        """`is_certain`: whether it is known that the action took effect. `is_routine`: whether programs may do it all
+        the time. Such actions have a budget of their own, so that they leave room for the key's admin actions.
+        """
+        self._write("did" if is_certain else "unknown", key_id, address, action, about, is_routine=is_routine)
 
-    def performed(self, key_id: str, address: str, action: str, request: msgspec.Struct, *, is_certain: bool) -> None:
+    def performed(
+        self,
+        key_id: str,
+        address: str,
+        action: str,
+        request: msgspec.Struct,
+        *,
+        is_certain: bool,
+        is_routine: bool = False,
+    ) -> None:
         """Record an action with the fields of its request."""
         given = msgspec.to_builtins(request, builtin_types=(msgspec.Raw,))
         fields = {name: _abbreviated(value) for name, value in given.items() if value is not None}
-        self.did(key_id, address, action, {"request": fields}, is_certain=is_certain)
+        self.did(key_id, address, action, {"request": fields}, is_certain=is_certain, is_routine=is_routine)
 
     def refused(self, key_id: str, address: str, action: str, about: dict[str, Any]) -> None:
         second = int(steady_s())
@@ -104,13 +125,15 @@ class AuditLog:
         about = {name: _truncated(value) for name, value in about.items()}
         self._write("refused", key_id, address, action, about)
 
-    def _write(self, outcome: str, key_id: str, address: str, action: str, about: dict[str, Any]) -> None:
+    def _write(
+        self, outcome: str, key_id: str, address: str, action: str, about: dict[str, Any], *, is_routine: bool = False
+    ) -> None:
         log = "refused" if outcome == "refused" else "did"
         at = datetime.fromtimestamp(wall_s(), UTC).isoformat(timespec="milliseconds")
         line = {"at": at, "outcome": outcome, "key": key_id or None, "address": address, "action": action, **about}
         size_bytes = len(_encode(line))
         self._latest[log].add(AuditEntry(self._node, at, outcome, key_id or None, address, action, about), size_bytes)
-        budget = self._budgets[log, key_id]
+        budget = self._budgets["routine" if is_routine else log, key_id]
         if not budget.rate.allows(steady_s(), KEY_BYTES_PER_DAY / DAY_S / size_bytes):
             budget.left_out[action] += 1
             return

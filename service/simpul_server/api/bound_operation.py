@@ -7,6 +7,8 @@ from functools import partial
 from time import perf_counter
 from typing import Any, NamedTuple
 
+from msgspec import UNSET
+
 from simpul_server.api.audit_log import AuditLog
 from simpul_server.api.memory_classes import REFUSED_FROM, STORES_NOTHING
 from simpul_server.api.operation import CombinedForm, Declared, Operation, Perform, Services
@@ -56,6 +58,7 @@ class BoundOperation:
         self.context.run(REFUSED_FROM.set, self.memory.refused_from)
         self.needs_key = bool(needs)
         self.is_audited = any(isinstance(need, Need) and need.verb in AUDITED for need in needs)
+        self.audited_fields = declared.audited_fields if isinstance(declared, Operation) else ()
         self.is_for_clients = self.needs_key and not self.is_audited and Need("cluster:read") not in needs
         """Whether applications call this endpoint, as opposed to operators and their tools."""
         forms: list[Declared] = [declared]
@@ -75,9 +78,13 @@ class BoundOperation:
         self.responses = self.traffic.responses[self.path] if is_counted else defaultdict[int, int](int)
         self.latency = self.traffic.latency[self.path] if is_counted else LatencyHistogram()
 
+    def sets_audited_field(self, request: Any) -> bool:
+        return any(getattr(request, name) is not UNSET for name in self.audited_fields)
+
     async def perform_audited(self, perform: Perform, request: Any, caller: Any) -> Any:
         """Perform a request, and record it in the audit log unless it certainly changed nothing."""
-        record = partial(self.guards.audit_log.performed, caller.access.key_id, caller.address, self.path)
+        performed = self.guards.audit_log.performed
+        record = partial(performed, caller.access.key_id, caller.address, self.path, is_routine=not self.is_audited)
         try:
             reply = await perform(request, caller)
         except BaseException as failure:

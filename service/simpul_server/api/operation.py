@@ -141,6 +141,8 @@ class Operation(Declared):
     another target than its body. An ack or a release needs none, because it ends only what its caller holds.
 
     Do not list `key`: gateways append their API key under that name."""
+    audited_fields: tuple[str, ...] = ()
+    """A request that sets one of these fields is recorded in the audit log, although it needs no admin scope."""
     dry_run_field: str = ""
     """The field that asks for a dry run. A request is refused if only its query asks for one."""
     has_fixed_outcome_ttl: bool = False

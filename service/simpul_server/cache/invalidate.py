@@ -81,6 +81,7 @@ class Invalidated(msgspec.Struct, kw_only=True):
     ),
     errors=(VersionMismatch, FillSuperseded),
     removal_targets=("keys", "tag", "prefix"),
+    audited_fields=("tag", "prefix"),
     examples=(
         Example({"key": "k"}, Invalidated(invalidated=1)),
         Example({"keys": ["k1", "k2"]}, Invalidated(invalidated=2)),

@@ -77,3 +77,11 @@ def test_a_key_that_writes_too_much_is_counted(log: AuditLog, tmp_path: Path, mo
 
 def written(folder: Path) -> list[dict[str, Any]]:
     return [json.loads(line) for line in (folder / "audit.jsonl").read_text().splitlines()]
+
+
+def test_invalidations_do_not_use_up_the_budget_for_admin_actions(log: AuditLog, tmp_path: Path) -> None:
+    about = {"request": {"tag": "x" * 100_000}}
+    for _ in range(2 * KEY_BYTES_PER_DAY // 100_000):
+        log.did("shop", "10.0.0.1", "/cache/invalidate", about, is_routine=True)
+    log.did("shop", "10.0.0.1", "/queue/purge", about)
+    assert "/queue/purge" in (tmp_path / "audit.jsonl").read_text()

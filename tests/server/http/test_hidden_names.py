@@ -49,6 +49,8 @@ def plant(guarded: Guarded, name: str, waiting: ExitStack) -> None:
     for path, field in (("/cache/get", "key"), ("/queue/consume", "topic")):
         assert guarded.node.post(path, {field: f"{name}/refused"}, **bearer(key)).status == 403
     post("/cache/put", key=f"{name}/value", value=1, tags=[f"{name}/tag"])
+    post("/cache/invalidate", tag=f"{name}/other-tag")
+    post("/cache/invalidate", prefix=f"{name}/other-prefix")
 
     post("/lock/acquire", resource=f"{name}/forced", owner=f"{name}-owner", ttl_ms=HOUR_MS)
     post("/lock/force-release", resource=f"{name}/forced", reason=f"{name}-reason")
@@ -113,6 +115,12 @@ def test_names_are_shown_to_the_keys_that_cover_them(guarded: Guarded, path: str
         body = get(guarded, path, guarded.key(*scopes)).body
         assert f"{MARK}/".encode() in body
         assert b"hidden-" not in body
+
+
+@pytest.mark.parametrize(("scope", "shown"), [("cache:read:own/", 2), ("queue:read:own/", 0)])
+def test_invalidations_are_shown_to_keys_that_see_their_cache_keys(guarded: Guarded, scope: str, shown: int) -> None:
+    entries = get(guarded, "/audit", guarded.key(*MONITOR, scope)).json["entries"]
+    assert sum(entry["action"] == "/cache/invalidate" and "request" in entry["about"] for entry in entries) == shown
 
 
 def test_hidden_entries_are_still_listed(guarded: Guarded) -> None:
