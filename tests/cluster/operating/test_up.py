@@ -15,8 +15,10 @@ from pathlib import Path
 
 import pytest
 import redis
+from click.testing import CliRunner
+from simpul.cli.main import cli
 
-from simpul_server.development import local_redis
+from simpul_server.development import dev_cluster, local_redis
 from tests.harness.nodes.edited_releases import STEP_OF_TWO, edited_scripts, release, scripts_of, simpul
 from tests.harness.nodes.up_process import Up
 from tests.harness.process_state import is_running
@@ -195,6 +197,16 @@ def test_a_port_asked_for_twice_is_named(tmp_path: Path, ups: list[Up], words: s
     ups.append(up := Up(tmp_path / "data", "--port", "18001", *words.split()))
     assert up.process.wait(DEADLINE_S) == 1
     assert f"is asked for twice: {overlap}" in up.said
+
+
+@pytest.mark.parametrize(("port", "metrics_port"), [(8001, 9001), (8101, 9101), (65_000, 64_000), (64_535, 63_535)])
+def test_metrics_ports_move_with_the_port(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, port: int, metrics_port: int
+) -> None:
+    started: list[dev_cluster.Options] = []
+    monkeypatch.setattr(dev_cluster, "run", started.append)
+    CliRunner().invoke(cli, ["up", "--port", str(port), "--data", str(tmp_path)])
+    assert [options.metrics_port for options in started] == [metrics_port]
 
 
 def test_up_does_not_mistake_another_server_for_its_local_redis(tmp_path: Path, server: RedisServer) -> None:
