@@ -21,6 +21,8 @@ from simpul.error import SimpulError
 from simpul.queue.cron import step_warning
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from simpul.api_types import Step
     from simpul.blocking.topic import Topic
 
@@ -71,6 +73,8 @@ def find(
             "state": f"{state}, cancelling" if message.is_cancelling else state,
             "awaits": ("\n" + " " * _LABEL_WIDTH).join(awaited) or None,
             "ahead": ahead,
+            "parent": _parent_in(message.headers),
+            "cleanup of": message.headers.get("cleanup-of"),
             "key": message.key,
             "priority": message.priority or None,
             "batch": message.batch,
@@ -93,6 +97,14 @@ def find(
     hints.elsewhere(elsewhere_in(response))
     if wait is not None and state != "done":
         sys.exit(1 if state in _ENDED else EXIT_PENDING)
+
+
+def _parent_in(headers: Mapping[str, str]) -> str | None:
+    if "parent-id" not in headers or "parent-topic" not in headers:
+        return None
+    parent = f"{headers['parent-id']} in {headers['parent-topic']}"
+    subscription = headers.get("parent-subscription")
+    return f"{parent}, subscription {subscription}" if subscription else parent
 
 
 @click.command()
