@@ -59,7 +59,7 @@ def _describe(entry: ListedLock) -> str:
     parts = []
     if entry.owner is not None and entry.expires_in_ms is not None:
         others = f" and {entry.holder_count - 1} more" if entry.holder_count > 1 else ""
-        since = "" if entry.held_ms is None else f" for {_format_duration(entry.held_ms)}"
+        since = "" if entry.held_ms is None else f" for at least {_format_duration(entry.held_ms)}"
         parts.append(
             f"{entry.mode}, held by {entry.owner}{others}{since}, lease ends in {entry.expires_in_ms / 1000:.0f} s"
         )

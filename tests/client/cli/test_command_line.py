@@ -287,7 +287,7 @@ def test_an_operator_sees_who_holds_a_lock_and_takes_it_away(sp: Simpul, name: N
     lock = name()
     held = sp.lock(lock, owner="alice").acquire()
     assert re.fullmatch(
-        rf"{lock}: exclusive, held by alice for \d+ s, lease ends in \d+ s\n", run("locks", lock).stdout
+        rf"{lock}: exclusive, held by alice for at least \d+ s, lease ends in \d+ s\n", run("locks", lock).stdout
     )
     assert json.loads(run("locks", lock, "--json").stdout)["token"] == held.token
     assert run("unlock", lock).returncode == 2, "a reason for the holder is required"
