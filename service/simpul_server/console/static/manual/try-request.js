@@ -1,6 +1,6 @@
 // Lets the reader edit an endpoint's example and send it to this node. The examples come from the OpenAPI document.
 
-import { get, parse, send, stringify } from "../api.js";
+import { get, needsKey, parse, send, stringify } from "../api.js";
 import { BASE } from "../base-url.js";
 import { element } from "./dom.js";
 import { rememberValues, withLatestValues } from "./example-values.js";
@@ -144,8 +144,9 @@ function sendControls(editor) {
       for (const refresh of refreshByPath.values()) refresh();
       status.textContent = `${response.status} ${response.statusText}`.trim();
       if (response.status === 401) status.append(". ", element("a", { href: BASE }, "Enter an API key in the console"));
-    } catch {
-      status.textContent = isRead(request) ? "No response." : "No response. The request may have taken effect.";
+    } catch (error) {
+      const noResponse = isRead(request) ? "No response." : "No response. The request may have taken effect.";
+      status.textContent = needsKey(error) ? `${error.title}. ${error.detail}` : noResponse;
     } finally {
       setPending(null);
     }
