@@ -10,6 +10,7 @@ from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
 from simpul.error import SimpulError
+from simpul.transport.environment import environment_reader
 
 if TYPE_CHECKING:
     from simpul.transport.nodes import Nodes
@@ -26,6 +27,7 @@ _DJANGO_ADVICE = (
     'Set TEST_RUNNER = "simpul.django.testing.Runner", or let the test inherit from SimpulMixin of that module. '
     f"With {GUARD}={ALLOWED}, tests may use these nodes."
 )
+_read_guard = environment_reader(GUARD)
 
 
 def require_fixture(urls: Sequence[str]) -> None:
@@ -33,7 +35,7 @@ def require_fixture(urls: Sequence[str]) -> None:
 
     A Django project that uses neither integration has no test server, so its tests may use its own nodes.
     """
-    guard = os.environ.get(GUARD)
+    guard = _read_guard()
     if not guard and (_IS_DJANGO_TEST_COMMAND or _is_django_set_up_for_tests()) and _uses_integration():
         guard = _DJANGO
     if not guard or guard == ALLOWED or urls == getattr(redirected_to.get(), "urls", None):
