@@ -183,5 +183,5 @@ def test_chart_gives_the_age_of_its_last_known_count(page: Page, node: NodeProce
     moments = [present | {"at_ms": present["at_ms"] - 2.5 * HOUR_MS, "dead": 2}]
     with changed_response(page, "**/queues/history?*", moments=moments):
         open_page(page, "topics", "counted", "dead")
-        expect(page.get_by_role("figure").filter(has_text="Dead letters 2")).to_contain_text("2 h ago")
+        expect(page.get_by_role("figure").filter(has_text="Dead letters 2")).to_contain_text("2 h 30 min ago")
     node.ok("/queue/delete", topic="counted")
