@@ -82,3 +82,18 @@ def test_pause_in_a_new_dialog_is_a_new_request(page: Page, node: NodeProcess) -
     dialog.get_by_role("button", name="Back").click()
     confirm(page, "Pause")
     assert node.get("/queue/resumed").json["settings"]["paused_out"]
+
+
+def test_refused_action_is_a_new_request_when_it_is_confirmed_again(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/schedule", topic="refusing", name="tick", every_ms=HOUR_MS, data=1, paused=True)
+    open_page(page, "schedules", "refusing")
+    page.get_by_role("button", name="Run now").click()
+    dialog = page.get_by_role("dialog")
+    node.ok("/queue/unschedule", topic="refusing", name="tick")
+    with page.expect_request("**/queue/run-schedule") as refused:
+        dialog.get_by_role("button", name="Run now").click()
+    expect(dialog.get_by_role("alert")).to_contain_text("has no schedule")
+    node.ok("/queue/schedule", topic="refusing", name="tick", every_ms=HOUR_MS, data=1, paused=True)
+    with page.expect_request("**/queue/run-schedule") as accepted:
+        repeat(dialog, "Run now", "Published as")
+    assert refused.value.post_data != accepted.value.post_data

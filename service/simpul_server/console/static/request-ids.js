@@ -10,6 +10,8 @@ const OUTCOME_KEPT_MS = 600_000;
 // crypto.randomUUID and crypto.subtle exist only on HTTPS and localhost.
 const newId = () => `console-${crypto.getRandomValues(new Uint32Array(4)).join("-")}`;
 
+const isRefusedByNode = ({ code, retry }) => Boolean(code) && retry !== "same-id";
+
 /** FNV-1a. A payload may be too large for the browser's storage. */
 function checksumOf(text) {
   let checksum = 0x811c9dc5;
@@ -17,7 +19,7 @@ function checksumOf(text) {
   return checksum >>> 0;
 }
 
-/** The ids of adding requests that have not succeeded, in the storage of the tab. It has the methods of a Map. */
+/** The ids of adding requests whose outcome is unknown, in the storage of the tab. It has the methods of a Map. */
 const idsOfTab = {
   nameOf: (request) => `simpul-request-${checksumOf(request)}`,
   get(request) {
@@ -43,8 +45,8 @@ export class DialogRequests {
     return async (path, body) => {
       const request = `${path} ${stringify(body)}`;
       if (this.#succeeded[position]?.request !== request) {
-        this.#succeeded.length = position;
-        this.#succeeded.push({ request, response: await this.#send(request, path, body) });
+        const response = await this.#send(request, path, body);
+        this.#succeeded.splice(position, Infinity, { request, response });
       }
       return this.#succeeded[position++].response;
     };
@@ -52,10 +54,17 @@ export class DialogRequests {
 
   async #send(request, path, body) {
     const ids = ADDING_PATHS.includes(path) ? idsOfTab : this.#ids;
-    const id = ids.get(request) ?? newId();
+    const earlierId = ids.get(request);
+    const id = earlierId ?? newId();
     ids.set(request, id);
-    const response = await post(path, { ...body, request_id: id });
-    ids.delete(request);
-    return response;
+    try {
+      const response = await post(path, { ...body, request_id: id });
+      ids.delete(request);
+      return response;
+    } catch (error) {
+      // A node may store its refusal under the id, and would repeat it after the cause is gone.
+      if (!earlierId && isRefusedByNode(error)) ids.delete(request);
+      throw error;
+    }
   }
 }
