@@ -1,7 +1,7 @@
 // A job stays on the branch that it took after a step failed or lost a race. test_node_programs.py runs this.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setTimeout as timer } from "node:timers/promises";
+import { setImmediate as immediate, setTimeout as timer } from "node:timers/promises";
 
 import pLimit from "p-limit";
 import { Reject, Retry, SimpulError } from "simpul";
@@ -306,6 +306,55 @@ for (const [title, around, between] of [
       assert.deepEqual([await job.result(), ledger], ["declined", ["decline"]]);
     });
   }
+}
+
+for (const [title, pause] of Object.entries({
+  "a sleep": (job) => job.sleep("wait", 30),
+  "a wait": (job) => job.waitFor("answer", { timeoutMs: 30 }).catch(() => {}),
+  "a child": (job, tasks) => job.child("notify", tasks.call("notify", [])),
+})) {
+  test(`a step that ends before the timer's branch begins with ${title} keeps its lost race`, async (t) => {
+    shorten(t, "steps/run", "BRIEF_WAIT_MS", 1);
+    const [{ ledger, effect }, gates] = [shop(), { begun: gate(), decided: gate(), stored: gate() }];
+    const run = async (job) => {
+      if (await raceOfQuote(job, gates)) return job.step("accept", effect("accept"));
+      await timer(5).then(gates.decided.open);
+      await gates.stored.opened;
+      await timer(1);
+      await pause(job, tasks);
+      await job.step("decline", effect("decline"));
+    };
+    const { job, tasks, log } = await durable(t, run, { notify: () => timer(30) });
+    await job.result();
+    assert.deepEqual([ledger, log.warnings], [["decline"], []]);
+  });
+}
+
+test("other work between a slow step and a sleep adds no entry", async (t) => {
+  const { job, steps } = await durable(t, async (job) => {
+    await job.step("slow", () => timer(10));
+    await timer(1);
+    await suspend(job);
+  });
+  await job.result();
+  assert.deepEqual(Object.keys(await steps()), ["slow", "nap"]);
+});
+
+for (const [title, start] of Object.entries({
+  "after other work": (call) => immediate().then(call),
+  "in a limiter": (call) => pLimit(1)(() => immediate().then(call)),
+})) {
+  test(`steps that begin together ${title} share their checks for lost races`, async (t) => {
+    const traces = t.mock.method(Reflect, "get");
+    const last = gate();
+    const { job } = await durable(t, ({ step }) => {
+      const work = (index) => (index === 199 ? last.open() : last.opened);
+      return Promise.all(range(200).map((index) => start(() => step(`${index}`, () => work(index)))));
+    });
+    await job.result();
+    const count = traces.mock.calls.filter((call) => call.arguments[1] === "stackTraceLimit").length;
+    assert.ok(count < 2 * 200, `${count} stack traces`);
+  });
 }
 
 test("a deploy that replaces the call after a race of steps keeps the winner, and delays one replay", async (t) => {

@@ -14,6 +14,10 @@ const HOUR_MS = 3_600_000;
 const busy = () => Promise.reject(new Retry("busy", { delayMs: HOUR_MS }));
 const isDelayed = (job) => until(async () => (await job.status()).state === "delayed");
 
+function failsOnce(calls = 0) {
+  return () => (calls++ === 0 ? Promise.reject(new Error("down")) : "done");
+}
+
 const LIMITERS = {
   "p-limit": () => pLimit(1),
   "p-queue": (queue = new PQueue({ concurrency: 1 })) => queue.add.bind(queue),
@@ -32,7 +36,7 @@ for (const [name, makeLimiter] of Object.entries(LIMITERS)) {
   });
 
   for (const [title, call] of Object.entries({
-    "a long backoff": (job) => job.retrying().step("ship", busy),
+    "a long backoff beside a wait": (job) => (void job.waitFor("go"), job.retrying().step("ship", busy)),
     "a sleep inside a step": (job) => job.step("ship", () => job.sleep("nap", HOUR_MS)),
   })) {
     test(`${name} gets its place back when ${title} suspends the job`, async (t) => {
@@ -47,6 +51,44 @@ for (const [name, makeLimiter] of Object.entries(LIMITERS)) {
     });
   }
 }
+
+for (const [name, makeLimiter] of Object.entries(LIMITERS)) {
+  for (const [title, program] of Object.entries({
+    alone: (_, ship) => ship(),
+    "beside a sleep": (job, ship) => Promise.all([job.sleep("nap", 30), ship()]),
+    "beside a backoff outside of it": (job, ship) =>
+      Promise.all([job.retrying({ backoffMs: 1 }).step("mail", failsOnce()), ship()]),
+  })) {
+    test(`a backoff in ${name}, ${title}, shows in no catch and loses no place`, async (t) => {
+      shorten(t, "steps/steps", "SHORT_BACKOFFS_MS", 0);
+      const [limit, work] = [makeLimiter(), failsOnce()];
+      const { job, events } = await durable(t, (job) =>
+        program(job, async () => {
+          try {
+            events.push(await limit(() => job.retrying({ backoffMs: 300 }).step("ship", work)));
+          } catch {
+            events.push("mark failed");
+          }
+        }),
+      );
+      await job.result();
+      await limit(() => {});
+      assert.deepEqual(new Set(events), new Set(["done"]));
+    });
+  }
+}
+
+test("a worker that stops suspends a long backoff in a limiter, and no catch shows it", async (t) => {
+  const { job, events, worker } = await durable(t, ({ retrying }) =>
+    pLimit(1)(() => retrying().step("ship", busy)).catch(() => events.push("mark failed")),
+  );
+  await until(async () => (await job.status()).journal?.steps[0]?.failure);
+  assert.equal((await job.status()).state, "inflight");
+  await worker.stop();
+  await isDelayed(job);
+  await job.status();
+  assert.deepEqual(events, []);
+});
 
 test("a limiter gets back the places of steps and cleanups that it starts after the suspension", async (t) => {
   const [limit, otherJob] = [pLimit(1), gate()];
@@ -84,8 +126,8 @@ for (const [title, awaited] of Object.entries({
 })) {
   test(`a backoff enters no catch of a function that awaits its step ${title}`, async (t) => {
     const limit = pLimit(1);
-    const { job, events } = await durable(t, async ({ retrying }) => {
-      void limit(() => retrying().step("limited", busy)).catch(() => {});
+    const { job, events } = await durable(t, async ({ retrying, step, sleep }) => {
+      void limit(() => step("limited", () => sleep("nap", HOUR_MS))).catch(() => {});
       try {
         await awaited(retrying().step("ship", busy), events);
       } catch {

@@ -24,6 +24,8 @@ export interface Endings {
     error: ErrorCopy;
   };
   overtaken: Overtaking;
+  /** It only carries the notes that no result could (`step-notes.ts`). */
+  suspected: object;
 }
 
 export type Entry<Kind extends keyof Endings> = StoredStep & { result: Endings[Kind] };

@@ -9,9 +9,9 @@
  * without that call, and the job then runs again before it does any work.
  */
 
-import { now, waitAtMost } from "../common/clock";
+import { nextIteration, now, waitAtMost } from "../common/clock";
 import type { Scope } from "../common/scope";
-import { isAwaitedByJob } from "./awaiters";
+import { isAwaitedByJob, isLeftByJob } from "./awaiters";
 import type { EndingEntries } from "./endings";
 import { isConcluded, type Journal } from "./journal";
 import type { Run } from "./run";
@@ -22,10 +22,21 @@ const SUSPECTS_MAX = 16;
 /** A step waits this much longer than the earlier run had lasted. After that, a deploy has removed the race. */
 export const REPLAY_MARGIN_MS = 5_000;
 
+/** A step that returns sooner is not checked for a lost race at its end, because it would pay most for the trace. */
+const RACE_MS_MIN = 3;
+
 /** The steps that a call may have overtaken. */
 export interface Suspects {
   running: StepCall[];
   returned: Scope[];
+}
+
+/** The calls of one event-loop iteration share their stack traces. */
+interface Check {
+  begun: Promise<unknown>;
+  areAwaited: Map<StepCall, Promise<boolean | undefined>>;
+  /** How many more calls may take a trace of their own. The others only make suspects. */
+  tracesLeft: number;
 }
 
 export class LostRaces {
@@ -33,6 +44,9 @@ export class LostRaces {
   private returned: Scope[] = [];
   /** The suspects of earlier runs that have returned in this one, each with the call that has yet to follow. */
   private readonly unconfirmed = new Map<string, string>();
+  /** The steps that have returned while the job's function did not await them. */
+  private readonly unawaited: string[] = [];
+  private nextCheck: Check | undefined;
   private graceEndsAt: number | undefined;
   private heldCount = 0;
 
@@ -48,8 +62,11 @@ export class LostRaces {
   }
 
   onReturn(step: Scope, isReplayed: boolean): void {
-    if (!isReplayed && this.returned.length < SUSPECTS_MAX) this.returned.push(step);
     const { name } = step;
+    if (!isReplayed && this.returned.length < SUSPECTS_MAX) {
+      this.returned.push(step);
+      if (now() - step.startedAt >= RACE_MS_MIN && isLeftByJob()) this.unawaited.push(name);
+    }
     const next = this.journal.notes.suspects.get(name.toWellFormed())?.next;
     if (next === undefined || this.entries.wasCalledAfter(next, 0) || this.entries.has("overtaken", name)) return;
     this.unconfirmed.set(name, next);
@@ -79,16 +96,30 @@ export class LostRaces {
     const overtaking = { next: next.name.toWellFormed(), run_ms: Math.ceil(run.elapsedMs) };
     for (const { name } of returned) journal.notes.addSuspect(name, overtaking);
     if (running.length === 0) return;
-    const checking = Promise.all(running.map((call) => call.isAwaitedByJob()));
-    const isNextAwaited = await isAwaitedByJob();
-    const areAwaited = await checking;
-    for (const [index, call] of running.entries()) {
+    const check = (this.nextCheck ??= this.newCheck());
+    for (const call of running) {
+      if (!check.areAwaited.has(call))
+        check.areAwaited.set(
+          call,
+          check.begun.then(() => call.isAwaitedByJob()),
+        );
+    }
+    const areAwaited = await Promise.all(running.map((call) => check.areAwaited.get(call)!));
+    const left = running.filter((_, index) => !areAwaited[index]);
+    const isNextAwaited = left.length > 0 && check.tracesLeft-- > 0 && (await isAwaitedByJob());
+    for (const call of left) {
       const { name, isClosed } = call.scope!;
-      if (areAwaited[index] || entries.has("overtaken", name)) continue;
+      if (entries.has("overtaken", name)) continue;
       if (isNextAwaited && !isClosed) entries.store(next, "overtaken", name, overtaking);
       else if (isClosed) journal.notes.addSuspect(name, overtaking);
       else journal.notes.addRunningSuspect(name, overtaking);
     }
+  }
+
+  /** Before a suspension, no result may be left that could carry the suspicions. Likely ones then get an entry. */
+  async storeSuspicions(): Promise<void> {
+    const step = this.unawaited.find((name) => this.journal.notes.isUnsent(name));
+    if (step !== undefined) await this.journal.storeEnding(this.entries.nameOf("suspected", step), {});
   }
 
   /** For a call without a stored outcome, or a function that has returned. Requeues the job if it has left its branch. */
@@ -111,6 +142,11 @@ export class LostRaces {
     const ending = this.entries.earlier("overtaken", step.name)?.result;
     if (!ending || this.journal.notes.suspects.get(step.name.toWellFormed()) === null) return undefined;
     return this.hold(step, callNumber, ending.next, ending.run_ms + REPLAY_MARGIN_MS);
+  }
+
+  private newCheck(): Check {
+    const begun = nextIteration().then(() => (this.nextCheck = undefined));
+    return { begun, areAwaited: new Map(), tracesLeft: SUSPECTS_MAX };
   }
 
   private async hold(step: Scope, callNumber: number, next: string, waitMs: number): Promise<void> {

@@ -7,12 +7,20 @@ import type { Journal, Pause, Step } from "./journal";
 import type { Run } from "./run";
 import { type Suspender, isSleepOrWait } from "./suspender";
 
+interface OpenPause {
+  pause: Pause;
+  scope: Scope;
+  dueAt: number;
+  /** For a backoff: whether other code than the job's function awaits it, such as a limiter. */
+  isHeld: boolean;
+}
+
 export class OpenCalls {
   /**
    * The pauses that are not over, in the order of the calls. One sends the request for all: the first sleep or wait,
    * if there is one, because every suspension also ends with a backoff or with the last of some children.
    */
-  private readonly pauses: { pause: Pause; scope: Scope }[] = [];
+  private readonly pauses: OpenPause[] = [];
   /** Retries and children that let earlier events go first, earliest first. They prevent a suspension. */
   private readonly lateSteps: Pause[] = [];
   private headStartEndsAt: number | undefined;
@@ -31,8 +39,8 @@ export class OpenCalls {
   ) {}
 
   /** Suspends the run once it is idle. Returns the step if the pause is over, or nothing if `dueAt` comes first. */
-  async awaitOutcome(scope: Scope, pause: Pause, dueAt = Infinity): Promise<Step | undefined> {
-    const open = { pause, scope };
+  async awaitOutcome(scope: Scope, pause: Pause, dueAt = Infinity, isHeld = false): Promise<Step | undefined> {
+    const open = { pause, scope, dueAt, isHeld };
     this.journal.backlog.onCall(pause.name);
     this.pauses.push(open);
     let step: Step | undefined;
@@ -113,7 +121,22 @@ export class OpenCalls {
 
   private isSender(pause: Pause): boolean {
     if (this.suspending || this.outcomes.size > 0 || pause !== this.firstPause()) return false;
+    if (this.pauses.some((open) => this.staysInMemory(open))) return false;
     return this.lateSteps.length === 0 || this.firstWait() !== undefined;
+  }
+
+  /**
+   * A limiter gets its place back only when the step settles, and the job's handlers would see a rejection. So such a
+   * backoff prevents the suspension: like a running step if it is short, and otherwise while nothing else needs one.
+   */
+  private staysInMemory({ scope, dueAt, isHeld }: OpenPause): boolean {
+    const { run } = this;
+    if (!isHeld || scope.phaseOutcome) return false;
+    const leftMs = dueAt - now();
+    if (leftMs <= run.harmlessWaitMs) return true;
+    if (run.isWorkerStopping || run.settings.budget || run.settings.timeLimitMs < 2 * leftMs + run.elapsedMs)
+      return false;
+    return this.pauses.every(({ pause }) => pause.kind === "retry");
   }
 
   private firstWait(): string | undefined {

@@ -3,7 +3,7 @@
  *
  * A call that cannot continue is parked. When the run is over, its promise is rejected, because a limiter that outlives
  * the run may wait for it. The exception is a call that the job's own function has made or awaits: that function is
- * suspended, and must not enter a `catch`.
+ * suspended, and must not enter a `catch`. A backoff in a limiter avoids both by waiting in memory (`open-calls.ts`).
  */
 
 import { nextIteration } from "../common/clock";
@@ -13,6 +13,13 @@ import { reportIfUnawaited } from "./unawaited";
 
 /** Ends a leftover loop that catches every error and calls its step again. */
 const RELEASES_MAX = 20_000;
+
+interface RunEnding {
+  makeError: () => Error;
+  isSuspended: boolean;
+  /** Whether the worker runs no further jobs, which could need a limiter's places. */
+  isWorkerLeaving: boolean;
+}
 
 /** A promise that reports when the program first uses it. Until then, no code can react to its outcome. */
 class ObservedPromise<Result> extends Promise<Result> {
@@ -48,6 +55,8 @@ export class StepCall {
   isObserved = false;
   /** Whether the job's function has made this call itself. It is known only for a step that may back off. */
   isDirect = false;
+  /** The last result of `checkIfHeld`. */
+  isHeld = false;
 
   constructor() {
     this.promise = new ObservedPromise((resolve, reject) => {
@@ -66,12 +75,18 @@ export class StepCall {
     const isAwaited = await isPromiseAwaitedByJob(this.resolve);
     return this.promise.consumerCount > 1 ? undefined : isAwaited;
   }
+
+  /** Whether only other code than the job's function awaits it, such as a limiter. */
+  async checkIfHeld(): Promise<boolean> {
+    this.isHeld = !this.isDirect && this.isObserved && (await this.isAwaitedByJob()) === false;
+    return this.isHeld;
+  }
 }
 
 export class StepCalls {
   /** In the order of the calls. */
   readonly pending = new Set<StepCall>();
-  private ending: { makeError: () => Error; isSuspended: boolean } | undefined;
+  private ending: RunEnding | undefined;
   private isReleaseScheduled = false;
   private releaseCount = 0;
 
@@ -101,8 +116,8 @@ export class StepCalls {
   }
 
   /** From now on, parked calls are rejected with such an error. */
-  onRunOver(makeError: () => Error, isSuspended: boolean): void {
-    this.ending = { makeError, isSuspended };
+  onRunOver(ending: RunEnding): void {
+    this.ending = ending;
     if (this.pending.size > 0) this.releaseParked();
   }
 
@@ -117,10 +132,10 @@ export class StepCalls {
   }
 
   private async release(call: StepCall): Promise<void> {
-    const { makeError, isSuspended } = this.ending!;
+    const { makeError, isSuspended, isWorkerLeaving } = this.ending!;
     this.pending.delete(call);
     if (++this.releaseCount > RELEASES_MAX) return;
-    if (isSuspended && call.isDirect) return;
+    if (isSuspended && (call.isDirect || (call.isHeld && isWorkerLeaving))) return;
     if ((await call.isAwaitedByJob()) ?? isSuspended) return;
     const error = makeError();
     reportIfUnawaited(error, () => {});

@@ -42,6 +42,10 @@ export class StepNotes {
     this.unsent.set(step.toWellFormed(), overtaking);
   }
 
+  isUnsent(step: string): boolean {
+    return this.unsent.has(step.toWellFormed());
+  }
+
   /** Of the many calls that may begin beside a step, it stores the first at once, and the last with that step. */
   addRunningSuspect(step: string, overtaking: Overtaking): void {
     if (!this.lastCalls.has(step) || this.unsent.has(step)) this.addSuspect(step, overtaking);

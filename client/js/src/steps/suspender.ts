@@ -17,6 +17,7 @@ export class Suspender {
 
   /** Returns the outcome of one of the run's open `pauses`, which include `first`. Otherwise it suspends the run. */
   async suspend(first: Pause, pauses: Pause[], prefer: string | undefined): Promise<Step | undefined> {
+    await this.run.lostRaces?.storeSuspicions();
     if (this.needsNewRun(pauses)) {
       this.run.suspend({ postponeMs: 1 });
       return undefined;
