@@ -91,6 +91,14 @@ def test_now_page_with_a_warning_has_no_axe_violations(device: Page, axe: str) -
 
 
 @pytest.mark.first_cases(1)
+def test_banner_has_no_axe_violations(device: Page, axe: str) -> None:
+    fault = {"concerns": ["locks"], "detail": "There is no leader.", "action": "Start n2.", "page": "docs/index.md"}
+    with changed_response(device, "**/cluster", wrong=[fault]):
+        expect(device.get_by_role("alert")).to_contain_text("There is no leader.")
+        assert violations(device, axe) == []
+
+
+@pytest.mark.first_cases(1)
 def test_console_pages_have_no_axe_violations(device: Page, node: NodeProcess, axe: str) -> None:
     found = []
     for names, text in CONSOLE_PAGES.items():
