@@ -220,6 +220,9 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "queue.due_schedules": lambda run: run.due_schedules(),
     "queue.publish_scheduled": lambda run: run.publish_scheduled(5, 6, "fired"),
     "queue.undeliver": lambda run: run.call("queue.undeliver", "topic", items=[delivery_named(receipt_of(run, "m1"))]),
+    "queue.limit_deliveries": lambda run: run.call(
+        "queue.limit_deliveries", "topic", items=[{**delivery_named(receipt_of(run, "m1")), "max_deliveries": 9}]
+    ),
     "queue.claim": lambda run: run.call(
         "queue.claim", "topic", claim_ms=1_000, which="dead", max=1, items=[{"id": ""}]
     ),

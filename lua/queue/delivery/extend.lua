@@ -8,9 +8,6 @@
 --   generation: generation of its delivery
 --   visibility_ms: minimum remaining time from now, ms
 --   progress?: new progress report of the message, opaque bytes; empty = keep the old one
---   fingerprint?: hash of the request, empty without a request id. It is listed here to keep its position
---   keep_ms?: how long the outcome is kept, ms
---   max_deliveries?: the message's own limit from now on; empty = unchanged
 -- Replies:
 --   OK left_ms is_cancelling?: the message stays invisible for left_ms from now. is_cancelling = 1 if its cancellation was
 --     requested
@@ -70,9 +67,6 @@ end
 if ARGV.progress ~= "" then
   Queue.mark_jobs(Queue.with_settings({ settings = KEYS.settings }, packed_settings, now_ms))
   redis.call("HSET", queue.messages, Record.progress_field .. id, ARGV.progress)
-end
-if ARGV.max_deliveries ~= "" then
-  redis.call("HSET", queue.messages, Record.delivery_field .. id, Record.with_max_deliveries(delivered, ARGV.max_deliveries))
 end
 local left_ms = math.floor(math.max(wanted_at, ends_at) - now_ms)
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, left_ms, is_cancelling })

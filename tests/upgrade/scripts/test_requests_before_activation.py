@@ -16,14 +16,13 @@ from tests.harness.support import PATIENT, ROOT, NodeProcess, RedisServer, runni
 
 pytestmark = pytest.mark.slow
 
-NEW_SCRIPTS: set[str] = {"cache.refund_rate_limit", "queue.configure_keys", "queue.key_limits"}
+NEW_SCRIPTS: set[str] = {"cache.refund_rate_limit", "queue.configure_keys", "queue.key_limits", "queue.limit_deliveries"}
 """Scripts that the last release lacks. List one only if no request of that release needs it."""
 NEW_ARGUMENTS: set[tuple[str, str]] = {
     ("cache.expire", "keeps_tags"),
     ("cache.put_with_options", "maker"),
     ("cache.put_with_options", "notes"),
     ("cache.touch", "keeps_tags"),
-    ("queue.extend", "max_deliveries"),
     ("queue.nack", "backoff_max_ms"),
     ("queue.nack", "backoff_ms"),
     ("queue.nack", "max_deliveries"),

@@ -1,14 +1,9 @@
 /** The attempts and the backoff that a task has instead of its topic's. */
 
-import { asSimpulError, Retry } from "../common/errors";
 import { checkOptions, checkPositiveInteger, isOptions, wholeMs } from "../common/options";
-import type { WorkerRequests } from "../queue/worker-requests";
-import type { Handler, Message } from "./message";
 
 const MAX_DELIVERIES_MAX = 1_000;
 const DELAY_MS_MAX = 366 * 24 * 3_600_000;
-/** An extension never shortens the visibility timeout, so the smallest one changes nothing. */
-const EXTENSION_MS = 50;
 
 /** What a task does not name comes from its topic. */
 export interface TaskRetryOptions {
@@ -57,23 +52,8 @@ function atMost(name: string, value: number | undefined, max: number): number | 
   return value;
 }
 
-/** Stores a task's limit before its function starts, because a worker that crashes sends no nack. */
-export function storingMaxDeliveries(handler: Handler, requests: WorkerRequests, retries: RetriesByTask): Handler {
-  if (retries.size === 0) return handler;
-  return (message) => {
-    const maxDeliveries = retries.get(message.task)?.max_deliveries;
-    if (maxDeliveries === undefined) return handler(message);
-    return storeMaxDeliveries(requests, message, maxDeliveries).then(() => handler(message));
-  };
-}
-
-async function storeMaxDeliveries(requests: WorkerRequests, message: Message, max_deliveries: number): Promise<void> {
-  try {
-    await requests.post("/queue/extend", { receipt: message.receipt, visibility_ms: EXTENSION_MS, max_deliveries });
-  } catch (error) {
-    const reason = `its maxDeliveries could not be stored: ${asSimpulError(error).message}`;
-    requests.log.warnOnce(`A job of ${message.task} was not started, because ${reason}`, "maxDeliveries not stored");
-    throw new Retry(reason, { countAttempt: false });
-  }
-  message.signal.throwIfAborted();
+/** The tasks' own limits. Each fetch names them, because a worker that crashes sends no nack. */
+export function maxDeliveriesByTask(retries: RetriesByTask): Record<string, number> | undefined {
+  const limits = [...retries].flatMap(([name, { max_deliveries }]) => (max_deliveries ? [[name, max_deliveries]] : []));
+  return limits.length > 0 ? Object.fromEntries(limits) : undefined;
 }

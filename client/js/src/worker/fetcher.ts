@@ -36,7 +36,11 @@ export class Fetcher {
 
   constructor(
     private readonly requests: WorkerRequests,
-    private readonly consumer: { consumer: string; visibility_ms: number },
+    private readonly consumer: {
+      consumer: string;
+      visibility_ms: number;
+      max_deliveries_by_task: Record<string, number> | undefined;
+    },
     private readonly stopping: AbortSignal,
     private readonly health: Health,
   ) {

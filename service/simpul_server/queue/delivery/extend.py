@@ -14,7 +14,7 @@ from simpul_server.api.scope import Need
 from simpul_server.error_registry import ExtensionTooLong, PayloadTooLarge
 from simpul_server.limits import PROGRESS_BYTES_MAX
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.fields import TOPIC_DEFAULT, OwnMaxDeliveries, Receipt, VisibilityMs
+from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt, VisibilityMs
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
@@ -33,7 +33,6 @@ class ExtendRequest(msgspec.Struct, forbid_unknown_fields=True):
     subscription: Name | None = None
     progress: msgspec.Raw | UnsetType = UNSET
     """Progress of the job: any JSON. It replaces the last one, and /queue/find shows it."""
-    max_deliveries: OwnMaxDeliveries | UnsetType = UNSET
     request_id: RequestId | None = None
 
 
@@ -74,13 +73,7 @@ async def extend(queues: QueueContext, request: ExtendRequest) -> Extended:
         given = check_payload("progress", request.progress, PROGRESS_BYTES_MAX)
         partition = queues.topics.get(request.topic, request.subscription).partition
         (progress,) = await queues.memory.optional(partition, [given])
-    reply = await queues.call_on_delivery(
-        EXTEND,
-        request,
-        visibility_ms=request.visibility_ms,
-        progress=progress,
-        max_deliveries=request.max_deliveries or b"",
-    )
+    reply = await queues.call_on_delivery(EXTEND, request, visibility_ms=request.visibility_ms, progress=progress)
     return Extended(
         visibility_ms=reply.left_ms,
         cancelling=True if reply.is_cancelling else UNSET,

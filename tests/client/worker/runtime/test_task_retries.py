@@ -7,9 +7,7 @@ from itertools import pairwise
 
 import pytest
 from simpul import Retry, current_job
-from simpul.error import NoAnswer
-from simpul.queue.message import Attempt
-from simpul.worker import execution
+from simpul.queue.message import consuming, deliveries
 
 from tests.client.either_client import for_client
 from tests.client.worker.drained import asp, movable_url, sp  # noqa: F401
@@ -26,13 +24,13 @@ def failing(attempts):
     return webhook
 
 
-def run_without_report(sp):
-    """As in a worker that crashes: the function starts, and neither an ack nor a nack follows. Returns the message."""
+def fetch_and_crash(sp):
+    """Fetches as the last worker does, and lets the delivery time out. Returns it."""
     worker = sp._workers[-1]
-    (consumed,) = worker.topic.consume(visibility=600)
-    execution.run(worker, Attempt(worker.message_of(consumed._delivery), "worker"))
+    request = consuming(worker.topic, "worker", 1, 0, 600, task_limits=worker.task_limits())
+    (delivery,) = deliveries(sp._call(request).body)
     sp.advance(601)
-    return consumed
+    return delivery
 
 
 @pytest.mark.parametrize("is_async", [False, True])
@@ -56,7 +54,7 @@ def test_task_gets_its_own_number_of_attempts_and_others_get_the_topics(sp, asp,
 def test_attempts_of_crashed_workers_count_against_the_limit_of_the_task(sp, of_topic, of_task):
     topic = sp.topic("shop", max_deliveries=of_topic)
     job = sp.task(topic, name="charge", max_deliveries=of_task)(lambda: None).enqueue()
-    alone = [bool(run_without_report(sp)._delivery.handle_alone) for _ in range(of_task)]
+    alone = [bool(fetch_and_crash(sp).handle_alone) for _ in range(of_task)]
     found = topic.find(job.id)
     assert (found.state, found.message.reason, found.message.attempts) == ("dead", "max_deliveries", of_task)
     assert alone == [attempt == of_task > 1 for attempt in range(1, of_task + 1)]
@@ -144,22 +142,6 @@ def test_limit_does_not_follow_a_job_to_its_dead_letter_topic(sp):
     sp.drain(retry=True)
     (letter,) = wait_until(sp.topic("letters").peek, "the dead letter")
     assert (letter.attempts, letter.reason, letter.max_deliveries) == (2, "max_deliveries", None)
-
-
-def test_job_is_not_started_and_uses_no_attempt_if_its_limit_cannot_be_stored(sp, monkeypatch):
-    attempts = []
-    job = sp.task("shop", max_deliveries=1)(failing(attempts)).enqueue()
-    send = type(sp)._call
-
-    def fail_extensions(client, call, **options):
-        if call.path == "/queue/extend":
-            raise NoAnswer("No node responds.", "")
-        return send(client, call, **options)
-
-    monkeypatch.setattr(type(sp), "_call", fail_extensions)
-    sp.drain()
-    found = sp.topic("shop").find(job.id)
-    assert (attempts, found.message.attempts) == ([], 0)
 
 
 def test_retry_option_of_an_enqueue_is_referred_to_the_task(sp):
