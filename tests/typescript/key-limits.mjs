@@ -26,3 +26,23 @@ test("configureKey refuses a limit that is misspelt or not finite", async (t) =>
   }
   assert.deepEqual(await topic.keyLimits(), []);
 });
+
+for (const [refused, applied] of [
+  [{ key_concurrency: 4 }, { max_deliveries: 20, max_length: 9 }],
+  [
+    { max_length: 1, overflow: "drop_oldest" },
+    { key_hold: "while_running", key_concurrency: 4 },
+  ],
+]) {
+  test(`declare skips a refused ${Object.keys(refused)}, where configure throws`, async (t) => {
+    const { sp, log } = client(t);
+    const topic = sp.topic(randomUUID());
+    await topic.publishMany([1, 2].map((data) => ({ data, key: "acme" })));
+    const { settings } = await topic.status();
+    await assert.rejects(topic.configure({ ...refused, ...applied }), { code: "topic_in_use" });
+    await topic.declare({ ...refused, ...applied });
+    assert.deepEqual((await topic.status()).settings, { ...settings, ...applied });
+    assert.match(log.warnings.join("\n"), new RegExp(`keeps its ${Object.keys(refused).join(" and ")} until`));
+    await assert.rejects(topic.declare({ ...refused, max_deliveries: 0 }), { code: "field_invalid" });
+  });
+}

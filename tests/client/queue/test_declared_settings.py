@@ -154,7 +154,7 @@ def test_setting_that_cannot_be_applied_yet_blocks_no_publish(
     topic.publish_many([1, 2, 3])
     shorter = Simpul(sp._nodes.urls).topic(topic.name, max_length=2)
     assert [message.data for message in shorter.consume()] == [1]
-    assert f"{topic.name} keeps its settings until this program restarts" in caplog.text
+    assert f"{topic.name} keeps its max_length until this program restarts" in caplog.text
 
 
 def test_status_returns_settings_in_the_form_that_configure_takes(sp: Simpul, name: Name) -> None:
@@ -170,3 +170,22 @@ def test_every_setting_of_the_api_has_a_type_and_others_are_refused_at_once(sp: 
     assert list(get_type_hints(TopicSettings)) == list(FIELDS)
     with pytest.raises(TypeError, match=r"max_retries is not a topic setting.*max_deliveries"):
         sp.topic("reports", max_retries=3)  # type: ignore[call-overload]
+
+
+@pytest.mark.parametrize(
+    ("refused", "applied"),
+    [
+        ({"key_concurrency": 4}, {"max_deliveries": 20, "max_length": 9}),
+        ({"max_length": 1, "overflow": "drop_oldest"}, {"keep": 60, "key_hold": "while_running", "key_concurrency": 4}),
+        ({"max_length": 1, "key_concurrency": 4}, {"rate": 10, "per": 60}),
+    ],
+)
+def test_refused_setting_does_not_hold_back_the_other_declared_ones(
+    sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture, refused: dict[str, Any], applied: dict[str, Any]
+) -> None:
+    topic = sp.topic(name())
+    topic.publish_many([1, 2], key="acme")
+    before = topic.status().settings
+    assert sp.topic(topic.name, **refused, **applied).consume()
+    assert topic.status().settings == before | applied
+    assert all(setting in caplog.text for setting in refused)

@@ -43,7 +43,7 @@ def test_deploy_changes_the_declared_key_concurrency_of_a_busy_topic(
     topic = sp.topic(name(), key_concurrency=2)
     topic.publish_many([1, 2, 3, 4], key="acme")
     assert len(sp.topic(topic.name, key_concurrency=3).consume(max=9)) == 3
-    assert "keeps its settings" not in caplog.text
+    assert "keeps its" not in caplog.text
 
 
 @pytest.mark.parametrize(

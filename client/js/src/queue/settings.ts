@@ -1,6 +1,7 @@
 /** The settings of topics: changing them, and restoring them after Redis was emptied. */
 
 import type { Request, Schemas } from "../common/api";
+import { asSimpulError } from "../common/errors";
 import { newRequestId } from "../common/names";
 import type { Transport } from "../transport/transport";
 import type { Declaration, Declarations } from "./declarations";
@@ -24,6 +25,14 @@ export const DEFAULTS: Values = {
   paused_out: false,
 } satisfies Partial<Schemas["TopicSettings"]>;
 
+/** The settings that a topic with messages can refuse. Those of one part depend on each other. */
+const REFUSABLE_PARTS: Record<string, string | undefined> = {
+  key_concurrency: "keys",
+  key_hold: "keys",
+  max_length: "length",
+  overflow: "length",
+};
+
 /** @internal Changes the given settings, and returns all settings. */
 export async function configure(
   transport: Transport,
@@ -34,10 +43,45 @@ export async function configure(
   const given = givenIn(settings);
   // At the same time, so that this call is sent at once and in order with the program's other calls.
   const [applied] = await Promise.all([apply(transport, source, settings), declarations.prepare()]);
+  remember(transport, declarations, source, given);
+  return applied;
+}
+
+/** @internal Like `configure`, but logs and skips what the topic's messages forbid, so that a worker can consume them. */
+export async function declare(
+  transport: Transport,
+  declarations: Declarations,
+  source: Source,
+  settings: Settings,
+): Promise<void> {
+  const given = givenIn(settings);
+  const refusal = await configure(transport, declarations, source, settings).then(() => undefined, whyInUse);
+  if (refusal === undefined) return;
+  const parts = new Map<string | undefined, Values>();
+  for (const [name, value] of given) {
+    parts.set(REFUSABLE_PARTS[name], { ...parts.get(REFUSABLE_PARTS[name]), [name]: value });
+  }
+  for (const part of parts.values()) {
+    const reason = await apply(transport, source, part).then(() => undefined, whyInUse);
+    if (reason === undefined) continue;
+    const names = Object.keys(part).join(" and ");
+    transport.log.warn(`${source.topic} keeps its ${names} until this program restarts: ${reason}`);
+  }
+  remember(transport, declarations, source, given);
+}
+
+/** Throws any error but topic_in_use. */
+function whyInUse(error: unknown): string {
+  const { code, message } = asSimpulError(error);
+  if (code !== "topic_in_use") throw error;
+  return message;
+}
+
+/** Keeps settings, so that they are restored after Redis was emptied. */
+function remember(transport: Transport, declarations: Declarations, source: Source, given: [string, unknown][]): void {
   const key = settingsKey(source);
   const earlier = declarations.get(key) as DeclaredSettings | undefined;
   declarations.set(key, new DeclaredSettings(transport, source, { ...earlier?.values, ...Object.fromEntries(given) }));
-  return applied;
 }
 
 /** The key under which they are declared. */
