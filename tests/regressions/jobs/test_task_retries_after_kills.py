@@ -29,7 +29,8 @@ const sp = new Simpul();
 function notify(number) {{
   if (number === {FATAL_JOB} && currentJob().attempt === 1) process.kill(process.pid, "SIGKILL");
 }}
-sp.tasks(process.env.TOPIC).worker({{ notify }}, {{ visibilityMs: 2_000, tasks: {{ notify: {{ maxDeliveries: 9 }} }} }});
+const tasks = {{ notify: {{ maxDeliveries: 9 }} }};
+sp.tasks(process.env.TOPIC).worker({{ notify }}, {{ visibilityMs: 2_000, tasks }});
 await sp.runWorkers();
 """
 

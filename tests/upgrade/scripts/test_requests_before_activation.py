@@ -16,7 +16,12 @@ from tests.harness.support import PATIENT, ROOT, NodeProcess, RedisServer, runni
 
 pytestmark = pytest.mark.slow
 
-NEW_SCRIPTS: set[str] = {"cache.refund_rate_limit", "queue.configure_keys", "queue.key_limits", "queue.limit_deliveries"}
+NEW_SCRIPTS: set[str] = {
+    "cache.refund_rate_limit",
+    "queue.configure_keys",
+    "queue.key_limits",
+    "queue.limit_deliveries",
+}
 """Scripts that the last release lacks. List one only if no request of that release needs it."""
 NEW_ARGUMENTS: set[tuple[str, str]] = {
     ("cache.expire", "keeps_tags"),
