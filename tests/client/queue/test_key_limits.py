@@ -130,3 +130,20 @@ def test_kick_says_that_the_rate_of_a_key_holds_a_job_back(
     assert len(topic.consume(max=2)) == 1
     done = CliRunner().invoke(cli, ["queue", "kick", topic.name, "--id", held.id])
     assert "runs only when key_rate allows it" in done.output
+
+
+@pytest.mark.parametrize(
+    ("key_hold", "messages", "expected"), [("until_end", 2, 4), ("until_end", 0, 1), ("while_running", 2, 1)]
+)
+def test_declaration_lowers_key_concurrency_to_1_only_if_that_can_be_undone(
+    sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture, key_hold: Any, messages: int, expected: int
+) -> None:
+    topic = sp.topic(name())
+    topic.configure(key_concurrency=4, key_hold=key_hold)
+    for number in range(messages):
+        topic.publish(number, key="acme")
+    sp.topic(topic.name, key_concurrency=1).consume()
+    assert topic.status().settings["key_concurrency"] == expected
+    assert ("keeps its key_concurrency" in caplog.text) == (expected == 4)
+    topic.configure(key_concurrency=1)
+    assert topic.status().settings["key_concurrency"] == 1

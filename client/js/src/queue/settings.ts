@@ -54,8 +54,17 @@ export async function declare(
   source: Source,
   settings: Settings,
 ): Promise<void> {
-  const given = givenIn(settings);
-  const refusal = await configure(transport, declarations, source, settings).then(() => undefined, whyInUse);
+  let allowed = settings;
+  if (await isIrreversible(transport, source, settings)) {
+    allowed = { ...settings, key_concurrency: undefined };
+    transport.log.warn(
+      `${source.topic} keeps its key_concurrency until this program restarts, because a limit of 1 could not be ` +
+        "raised again while it has messages. To lower it now, call configure({ key_concurrency: 1 }).",
+    );
+  }
+  const given = givenIn(allowed);
+  if (given.length === 0) return;
+  const refusal = await configure(transport, declarations, source, allowed).then(() => undefined, whyInUse);
   if (refusal === undefined) return;
   const parts = new Map<string | undefined, Values>();
   for (const [name, value] of given) {
@@ -68,6 +77,14 @@ export async function declare(
     transport.log.warn(`${source.topic} keeps its ${names} until this program restarts: ${reason}`);
   }
   remember(transport, declarations, source, given);
+}
+
+/** Whether this lowers `key_concurrency` to 1 where it could not be raised again, as an old process of a deploy would. */
+async function isIrreversible(transport: Transport, source: Source, settings: Settings): Promise<boolean> {
+  if (settings.key_concurrency !== 1 && settings.key_concurrency !== null) return false;
+  const { settings: before, ready, delayed, inflight } = await readTopic(transport, source);
+  const keyHold = settings.key_hold === undefined ? before.key_hold : settings.key_hold;
+  return before.key_concurrency !== 1 && ready + delayed + inflight > 0 && keyHold !== "while_running";
 }
 
 /** Throws any error but topic_in_use. */
