@@ -220,6 +220,7 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "queue.due_schedules": lambda run: run.due_schedules(),
     "queue.publish_scheduled": lambda run: run.publish_scheduled(5, 6, "fired"),
     "queue.undeliver": lambda run: run.call("queue.undeliver", "topic", items=[delivery_named(receipt_of(run, "m1"))]),
+    "queue.seen_tasks": lambda run: run.call("queue.seen_tasks", "topic", ids="m"),
     "queue.limit_deliveries": lambda run: run.call(
         "queue.limit_deliveries", "topic", items=[{**delivery_named(receipt_of(run, "m1")), "max_deliveries": 9}]
     ),

@@ -21,6 +21,7 @@ NEW_SCRIPTS: set[str] = {
     "queue.configure_keys",
     "queue.key_limits",
     "queue.limit_deliveries",
+    "queue.seen_tasks",
 }
 """Scripts that the last release lacks. List one only if no request of that release needs it."""
 NEW_ARGUMENTS: set[tuple[str, str]] = {
