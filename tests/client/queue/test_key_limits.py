@@ -136,7 +136,7 @@ def test_kick_says_that_the_rate_of_a_key_holds_a_job_back(
     ("key_hold", "messages", "expected"), [("until_end", 2, 4), ("until_end", 0, 1), ("while_running", 2, 1)]
 )
 def test_declaration_lowers_key_concurrency_to_1_only_if_that_can_be_undone(
-    sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture, key_hold: Any, messages: int, expected: int
+    sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture, *, key_hold: Any, messages: int, expected: int
 ) -> None:
     topic = sp.topic(name())
     topic.configure(key_concurrency=4, key_hold=key_hold)

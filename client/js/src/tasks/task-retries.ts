@@ -54,6 +54,9 @@ function atMost(name: string, value: number | undefined, max: number): number | 
 
 /** The tasks' own limits. Each fetch names them, because a worker that crashes sends no nack. */
 export function maxDeliveriesByTask(retries: RetriesByTask): Record<string, number> | undefined {
-  const limits = [...retries].flatMap(([name, { max_deliveries }]) => (max_deliveries ? [[name, max_deliveries]] : []));
-  return limits.length > 0 ? Object.fromEntries(limits) : undefined;
+  const limits = new Map<string, number>();
+  for (const [name, { max_deliveries }] of retries) {
+    if (name !== undefined && max_deliveries !== undefined) limits.set(name, max_deliveries);
+  }
+  return limits.size > 0 ? Object.fromEntries(limits) : undefined;
 }
