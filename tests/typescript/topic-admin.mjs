@@ -127,23 +127,19 @@ test("pause stops both sides or one, until resume", async (t) => {
   assert.deepEqual(await paused(), [false, false]);
 });
 
-test("pause warns only if one side is true and the other absent", async (t) => {
+test("pause is refused only if one side is true and the other absent", async (t) => {
   for (const [sides, advice] of [
     [{ consume: true }, "publish: false"],
     [{ publish: true, consume: undefined }, "consume: false"],
     [{ publish: true, consume: true }],
     [{}],
   ]) {
-    const { sp, log } = client(t);
-    const topic = sp.topic("paused on both sides");
-    await topic.pause(sides).then(() => topic.pause(sides));
+    const topic = client(t).sp.topic("paused on both sides");
+    if (advice) await assert.rejects(topic.pause(sides), new RegExp(`^TypeError: .*${advice}`));
+    else await topic.pause(sides);
     const { settings } = await topic.status();
     await topic.resume();
-    assert.deepEqual([settings.paused_in, settings.paused_out], [true, true]);
-    assert.deepEqual(
-      log.warnings.map((line) => line.includes(advice)),
-      advice ? [true] : [],
-    );
+    assert.deepEqual([Boolean(settings.paused_in), Boolean(settings.paused_out)], [!advice, !advice]);
   }
 });
 

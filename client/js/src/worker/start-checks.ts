@@ -9,16 +9,6 @@ export class StartChecks {
 
   constructor(private readonly transport: Transport) {}
 
-  /** Warns if the topic never has as many messages in flight as a bulk worker waits for. */
-  async compareBulkSize(source: Source, max: number, signal: AbortSignal): Promise<void> {
-    const limit = (await this.storedSettings(source, signal))?.concurrency;
-    if (!limit || limit >= max) return;
-    this.transport.log.warnOnce(
-      `${source.topic} has a concurrency of ${limit}, which counts messages, so its bulk worker never gets ${max} at ` +
-        "once. Raise the topic's concurrency, or lower max. To limit the calls, give bulkWorker { concurrency }.",
-    );
-  }
-
   /** `next build` imports every route, and so starts the workers that their modules create. */
   warnIfBuilding({ topic }: Source): void {
     if (process.env.NEXT_PHASE !== "phase-production-build") return;
