@@ -99,8 +99,10 @@ async def make_ready(
         while True:
             kicked, offset = kicked + reply.kicked, offset + reply.skipped
             skipped.update(reasons_by_id(reply.unresumable))
+            topic = queues.topics.get(request.topic, request.subscription)
+            notes.parents += ((topic, parent_id.decode()) for parent_id in reply.parents or ())
             if old_children:
-                old_children.add(queues.topics.get(request.topic, request.subscription), reply.old_children)
+                old_children.add(topic, reply.old_children)
                 await old_children.mark()
             count = reply.unexamined
             if not count or len(skipped) >= SKIPPED_MAX:

@@ -35,7 +35,7 @@ class DeadChildren:
 
     async def redrive(self) -> str | None:
         """Returns the code of the error for which some must be redriven later. Raises store errors."""
-        ids = self._candidate_ids()
+        ids = candidate_ids(self._children)
         inspected = await self._queues.topics.call(INSPECT, self._topic)
         dead_letter_topic = unpack(inspected.settings).dead_letter_topic
         for start in range(0, len(ids), QUEUE_MOVE_MAX):
@@ -48,7 +48,7 @@ class DeadChildren:
     def explain_skipped(self, failures: list[ChildFailure]) -> None:
         """Say in the failures of skipped children why the parent gets them again."""
         for failure in failures:
-            skip_reason = self._skip_reasons.get(self._id_of(failure.index))
+            skip_reason = self._skip_reasons.get(_id_of(self._children, failure.index))
             if skip_reason is None or failure.reason is UNSET:
                 continue
             note = f"Not redriven with its parent ({skip_reason}): "
@@ -57,16 +57,6 @@ class DeadChildren:
                 failure.error = cut_child_error(f"{note}{failure.error or ''}".encode())
             else:
                 failure.reason = cut_child_error(f"{note}{failure.reason}".encode())
-
-    def _id_of(self, index: int) -> str:
-        return f"{self._children.stem}-{index}"
-
-    def _candidate_ids(self) -> list[str]:
-        """A step without failures was still open when the parent died, so any of its children may be dead."""
-        failures = self._children.failures
-        if failures is UNSET:
-            return [self._id_of(index) for index in range(self._children.published)]
-        return [self._id_of(failure.index) for failure in failures if failure.state == "dead"]
 
     async def _redrive_in_place(self, ids: list[str]) -> None:
         while ids:
@@ -96,3 +86,14 @@ class DeadChildren:
             return error.code
         self._skip_reasons |= {child_ids[moved_id]: reason for moved_id, reason in notes.skipped.items()}
         return TopicFull.code if notes.refused else None
+
+
+def candidate_ids(children: Children) -> list[str]:
+    """A step without failures was still open when the parent died, so any of its children may be dead."""
+    if children.failures is UNSET:
+        return [_id_of(children, index) for index in range(children.published)]
+    return [_id_of(children, failure.index) for failure in children.failures if failure.state == "dead"]
+
+
+def _id_of(children: Children, index: int) -> str:
+    return f"{children.stem}-{index}"

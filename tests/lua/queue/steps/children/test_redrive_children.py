@@ -101,3 +101,32 @@ async def test_pending_redrive_of_children_survives_an_export(job: Parent) -> No
     assert await job.resumes()
     await job.children(2)
     assert await job.run_children() == [1]
+
+
+async def die_of_undone_child(job: Parent) -> None:
+    await job.start()
+    await job.await_children(1)
+    child = await job.take("c")
+    await child.hold("refund")
+    await child.send("bury", reason="no paper")
+    await job.drain("c")
+    await job.advance(MINUTE_MS)
+    assert await job.resumes()
+    await job.children(1)
+    await job.send("bury")
+    await job.advance(MINUTE_MS)
+
+
+@pytest.mark.parametrize("moved", [None, "t", "c"])
+async def test_redrive_of_a_parent_reports_the_child_that_stays_dead(job: Parent, moved: str | None) -> None:
+    if moved:
+        await job.ask("/queue/settings", topic=moved, dead_letter_topic="other")
+    await die_of_undone_child(job)
+    response = await job.ask("/queue/redrive", topic="other" if moved == "t" else "t")
+    assert (response["redriven"], response["skipped_children"]) == (1, 1)
+    assert "of topic 'c': Its cleanups were released" in response["warning"]
+
+
+async def test_redrive_of_a_parent_reports_nothing_if_its_child_can_resume(job: Parent) -> None:
+    await die_of_last_child(job)
+    assert await job.ask("/queue/redrive", topic="t") == {"redriven": 1, "left": 0}
