@@ -92,6 +92,7 @@ def test_refusal_of_another_field_beside_infinity_keeps_its_message(sp, name):
     [
         (lambda sp, key: sp.rate_limit(key, limit=5, per=60, cost=math.inf), "cost: inf"),
         (lambda sp, key: sp.rate_limit(key, limit=5, per=60, cost=math.nan, fail_open=True), "cost: nan"),
+        (lambda sp, key: sp.increment(key, math.nan), "by: nan"),
         (lambda sp, key: sp.semaphore(key, limit=2, permits=math.inf), "permits: inf"),
         (lambda sp, key: with_message(sp, key, priority=math.inf), "priority: inf"),
         (lambda sp, key: sp.topic(key).schedule("nightly", 1, every=60, priority=-math.inf), "priority: -inf"),

@@ -7,7 +7,6 @@ import { test } from "node:test";
 
 import { client, durable, HANG_MS } from "./helpers.mjs";
 
-const asJson = (value) => JSON.parse(JSON.stringify(value));
 
 /** `program` returns its log. */
 function testAdvice(title, advice, program) {
@@ -22,12 +21,6 @@ async function logOfJob(t, run) {
   await once(worker, "completed");
   return log;
 }
-
-testAdvice("binary data", /pass JSON\.parse\(JSON\.stringify\(value\)\)/, async (t, isChanged) => {
-  const { sp, log } = client(t);
-  await sp.cache.put(randomUUID(), isChanged ? asJson(Buffer.from("a")) : Buffer.from("a"));
-  return log;
-});
 
 testAdvice("a nested getOrPut", /calls getOrPut with the same key, remove that call/, async (t, isChanged) => {
   const { sp, log } = client(t);

@@ -93,16 +93,35 @@ test("bulk enqueue keeps the order, says where it failed, and shows in the count
   assert.deepEqual(await sp.topic("publish").counts(), EMPTY);
 });
 
-test("data that changes its form, and the id of a dead letter, are reported", async (t) => {
+test("an instance whose content JSON would lose is refused, but only logged in a result", async (t) => {
+  const { sp, log } = client(t);
+  const topic = sp.topic("opaque");
+  class Secret {
+    #text = "a";
+    get text() {
+      return this.#text;
+    }
+  }
+  for (const data of [new Headers({ a: "b" }), new FormData(), new Response("a"), new Secret()]) {
+    const refusal = { name: "TypeError", message: new RegExp(`an instance of ${data.constructor.name}`) };
+    await assert.rejects(topic.publish({ data }), refusal);
+    await assert.rejects(topic.schedule("nightly", data, { everyMs: 1000 }), refusal);
+    await assert.rejects(sp.cache.put("opaque", [data]), refusal);
+  }
+  assert.deepEqual(await topic.counts(), EMPTY);
+  class Patch {
+    validate() {}
+  }
+  await topic.publish([new Patch(), Buffer.from("a"), new Uint8Array(), new Date(), new String("")]);
+  assert.deepEqual(log.warnings, []);
+  assert.deepEqual(await sp.cache.getOrPut("opaque", {}, () => new Headers({ a: "b" })), {});
+  assert.match(log.warnings.join(), /an instance of Headers/);
+});
+
+test("the id of a dead letter is reported", async (t) => {
   const { sp, log } = client(t);
   const topic = sp.topic("lossy");
-  for (const data of [new Headers({ a: "b" }), new Headers(), Buffer.from("a"), Uint8Array.of(1), new Date(), {}, []]) {
-    await topic.publish({ data });
-  }
-  assert.deepEqual(
-    log.warnings.map((line) => /Headers|Buffer|Uint8Array/.exec(line)[0]),
-    ["Headers", "Buffer", "Uint8Array"],
-  );
+  await topic.publish(1);
   const [{ id, receipt }] = await consumeAll(sp, "lossy");
   await sp.call("/queue/bury", { topic: "lossy", receipt });
   assert.deepEqual(await topic.publish(1, { id }), { id, duplicate: true, dead: true });

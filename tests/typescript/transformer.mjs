@@ -102,7 +102,7 @@ test("a plain job gets signals that the sender's transformer cannot write", asyn
     await sp.job(job.topic, job.id).signal("go", data);
     assert.deepEqual(await job.result(), JSON.parse(JSON.stringify(data)));
   }
-  assert.match(log.warnings.join(), /binary data/);
+  assert.deepEqual(log.warnings, []);
 });
 
 test("without a transformer, a value that looks wrapped is read as it is", async (t) => {

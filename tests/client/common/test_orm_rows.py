@@ -239,6 +239,8 @@ def test_loaded_relationship_is_left_out(session) -> None:
         lambda sp, key, row: sp.topic(key).publish(row),
         lambda sp, key, row: sp.topic(key).publish_many([{"page": Page(items=[row])}]),
         lambda sp, key, row: sp.topic(key).schedule("nightly", row, every=60),
+        lambda sp, key, row: sp.put(key, row),
+        lambda sp, key, row: sp.put_many({key: [row]}),
         lambda sp, key, row: sp.job(key, "order").signal("paid", row),
     ],
 )

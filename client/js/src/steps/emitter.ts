@@ -91,7 +91,7 @@ export class Emitter {
     try {
       const subject = `A value that a job of ${this.owner.message.topic} emits`;
       // A reader sees the form of binary data at once.
-      const json = toJson(value, this.requests.log, subject, { warnsOfBinary: false });
+      const json = toJson(value, this.requests.log, subject);
       const bytes = Buffer.byteLength(json);
       if (bytes > VALUE_BYTES_MAX) throw new RangeError(`it has ${bytes} bytes, and the limit is ${VALUE_BYTES_MAX}`);
       return `{"step":${JSON.stringify(step)},"value":${json}}`;
