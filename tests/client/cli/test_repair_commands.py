@@ -93,6 +93,7 @@ def test_purge_prompt_counts_the_waiting_messages(sp: Simpul, name) -> None:
     topic.publish_many(range(20), key="k")
     done = queue("purge", topic.name)
     assert f"Remove 20 messages of {topic.name}: 1 ready, and 19 waiting" in done.stderr
+    assert "Any that arrive before you confirm are removed too." in done.stderr
     assert done.stdout.endswith("20\n")
 
 
