@@ -13,7 +13,6 @@ from collections.abc import Iterator
 import msgspec
 
 from simpul.common.exceptions.misfit_errors import as_misfit
-from simpul.common.warn_once import warn_once
 from simpul.error import SimpulError
 
 
@@ -21,13 +20,6 @@ def require_finite(argument: str, value: object) -> None:
     """Checks an integer argument for which a node would take null as the default. Raises ValueError."""
     if _is_not_finite(value):
         raise as_misfit(ValueError(f"{argument}: {value} is not a finite number. Pass an integer, or leave it out."))
-
-
-def warn_if_not_finite(argument: str, value: object) -> None:
-    """Checks an integer argument for which a node takes null as the default."""
-    if _is_not_finite(value):
-        text = "%s=%s is not a finite number, so the default is used. Pass an integer, or leave it out."
-        warn_once(argument, text, argument, value)
 
 
 def explain_refusal(error: SimpulError, request: msgspec.Struct | None) -> None:
