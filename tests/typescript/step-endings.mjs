@@ -198,6 +198,7 @@ for (const [title, refused, reason = /was not enqueued/] of [
   ["IdTaken in a retrying step", (job, tasks) => job.retrying({ attempts: 1 }).step("a", () => takeId(tasks))],
   ["a Date for a child", async (job, tasks) => job.child("a", tasks.call("refund", [new Date()])), /Date/],
   ["a Date for a cleanup", async (job, tasks) => job.onFailure("a", tasks.call("refund", [new Date()])), /Date/],
+  ["an ambiguous pause", (_, tasks) => tasks.topic.pause({ consume: true }), /ambiguous/],
   [
     "a Date whose error is caught",
     (job, tasks) => (async () => tasks.enqueue("refund", [new Date()]))().catch(() => job.step("b", giveUp)),

@@ -11,6 +11,7 @@ from typing import IO, Any, Generic, cast
 from simpul.blocking.base_client import BaseClient
 from simpul.blocking.lock import Function
 from simpul.common.arguments.argument_names import explains_arguments
+from simpul.common.exceptions.misfit_errors import as_misfit
 from simpul.common.payload import Data
 from simpul.common.seconds import Seconds, to_seconds
 from simpul.queue import topic_admin, topic_export, topic_import, topic_status
@@ -34,10 +35,8 @@ def _refuses_unnamed_side(pause: Function) -> Function:
     def checked_pause(*args: Any, **sides: bool) -> None:
         for named, other in (("consume", "publish"), ("publish", "consume")):
             if sides.get(named) and other not in sides:
-                raise TypeError(
-                    f"pause({named}=True) is ambiguous. To pause only that side, use pause({other}=False). For both, "
-                    "use pause()."
-                )
+                advice = f"To pause only that side, use pause({other}=False). For both, use pause()."
+                raise as_misfit(TypeError(f"pause({named}=True) is ambiguous. {advice}"))
         pause(*args, **sides)
 
     return cast("Function", checked_pause)

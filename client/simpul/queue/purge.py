@@ -7,6 +7,7 @@ from collections.abc import Sequence
 import msgspec
 
 from simpul.api_types import Purged, PurgeRequest
+from simpul.common.exceptions.misfit_errors import as_misfit
 from simpul.error import SimpulError
 from simpul.queue.hints import Hints
 from simpul.queue.id_parts import add_progress, parts_of
@@ -31,7 +32,7 @@ class Purge:
         if state is not None:
             check_state(state, RestingState)
         if group is not None and state not in (None, "dead"):
-            raise TypeError(f"purge: a group has only dead letters, so leave out the state {state!r}")
+            raise as_misfit(TypeError(f"purge: a group has only dead letters, so leave out the state {state!r}"))
         if ids is not None and group is not None:
             raise TypeError("purge: give ids or a group")
         try:

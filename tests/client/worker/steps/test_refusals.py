@@ -175,6 +175,9 @@ def refund_in_handler(job: RunningJob, shop: Shop) -> None:
         (flag_as_text, "return_failures"),
         (refund_in_handler, "TopicHasConsumers"),
         (lambda _, shop: shop.client.get_or_put("tea", lambda: {7: 12}, ttl=60), "TypeError"),
+        (lambda _, shop: shop.client.topic("mails").pause(consume=True), "ambiguous"),
+        (lambda _, shop: shop.client.topic("mails").redrive(ids=["a", "b"], max=1), "max is below"),
+        (lambda _, shop: shop.client.topic("mails").purge("ready", group="0123456789ab"), "leave out the state"),
     ],
 )
 def test_other_refusal_makes_a_job_with_a_cleanup_wait(shop: Shop, call: Any, reason: str) -> None:
