@@ -221,7 +221,7 @@ function OldError() {}
 OldError.prototype = Object.create(Error.prototype, { constructor: { value: OldError } });
 
 for (const [title, error, isExpected, reason] of [
-  ["reads a field that is not kept", withSecrets(), (e) => e.url, /replayed without error\.url/],
+  ["reads a field that is not kept", withSecrets(), (e) => e.url, /replayed without error\.url.*Keep a handler/],
   ["tests a class that does not extend Error", new OldError(), (e) => e instanceof OldError, /without its class/],
 ]) {
   for (const holdsCleanup of [false, true]) {

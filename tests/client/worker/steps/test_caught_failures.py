@@ -514,6 +514,7 @@ def test_handler_that_reads_a_field_which_is_not_stored_takes_no_other_branch(sp
     status = job.status()
     assert (ledger, status.state, status.attempts) == (["refund"], "delayed", 0)
     assert "the error of step ship is replayed without error.lock" in str(status.error)
+    assert "Keep a handler without that field" in str(status.error)
 
 
 def test_stored_and_replayed_errors_are_freed_without_the_garbage_collector(sp: SimpulFixture) -> None:
