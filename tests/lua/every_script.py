@@ -109,6 +109,7 @@ MUTATIONS: dict[str, Once] = {
         "cache.refund_rate_limit", "limited", more_keys=[""], per_ms=60_000, admitted_ms=0, change=1, request_id=rid
     ),
     "cache.invalidate": lambda run, rid: run.invalidate("k", "none", request_id=rid),
+    "cache.removal_outcome": lambda run, rid: run.call("cache.removal_outcome", "", removed=1, request_id=rid),
     "atomic.apply": lambda run, rid: groups.apply(
         run, groups.publish("new"), groups.ack(receipt_of(run, "m1")), groups.put("k"), request_id=rid
     ),

@@ -31,7 +31,7 @@ FURTHER_SCRIPTS = {
     "/queue/settings": "queue.configure",
     "/queue/steps": "queue.admit",
     "/cache/get": "cache.get_or_lease",
-    "/cache/invalidate": "cache.begin_tag_removal cache.remove_tagged cache.remove_up_to_version",
+    "/cache/invalidate": "cache.begin_tag_removal cache.remove_tagged cache.remove_up_to_version cache.removal_outcome",
     "/cache/put": "cache.put_combined",
     "/cache/rate-limit": "cache.rate_limit_combined",
     "/cache/rate-limits": "cache.rate_limits",

@@ -19,15 +19,23 @@ from simpul_server.cache.context import CacheContext
 from simpul_server.cache.prefix_removal import PrefixRemoval
 from simpul_server.cache.put import FillToken
 from simpul_server.cache.tag_removal import remove_tagged
-from simpul_server.error_registry import FieldInvalid, FieldMissing, FillSuperseded, RequestIdReused, VersionMismatch
+from simpul_server.error_registry import (
+    FieldInvalid,
+    FieldMissing,
+    FillSuperseded,
+    RequestIdReused,
+    ScriptAbsent,
+    VersionMismatch,
+)
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition
 from simpul_server.limits import INTEGER_MAX, INVALIDATE_BATCH_MAX, NAME_BYTES_MAX, PREFIX_BYTES_MIN
-from simpul_server.store.scripts.multi_call_requests import all_at_once
+from simpul_server.store.scripts.multi_call_requests import Changes, all_at_once
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
 INVALIDATE = Script("cache.invalidate")
+REMOVAL_OUTCOME = Script("cache.removal_outcome")
 
 _SELECTORS = ("key", "keys", "tag", "prefix")
 
@@ -45,7 +53,7 @@ class InvalidateRequest(msgspec.Struct, forbid_unknown_fields=True):
     keys: Annotated[list[Name], Meta(max_length=INVALIDATE_BATCH_MAX)] | None = None
     """Removes the values of these keys."""
     request_id: RequestId | None = None
-    """Makes a retry safe. Has no effect with a `tag` or a `prefix`."""
+    """Makes a retry safe. With a `tag` or a `prefix`, the request takes effect until it has ended without `more`."""
     if_version: Annotated[int, Meta(ge=1, le=INTEGER_MAX)] | UnsetType = UNSET
     """Removes the value of `key` only if it has this version."""
     fill_token: FillToken | UnsetType = UNSET
@@ -96,12 +104,43 @@ async def invalidate(caches: CacheContext, request: InvalidateRequest) -> Invali
     partitions refused.
     """
     _validate(request)
-    if request.prefix is not UNSET:
-        return await _invalidate_prefix(caches, request.prefix, allows_short=request.all is True)
+    if request.tag is UNSET and request.prefix is UNSET:
+        return await _invalidate_keys(caches, request)
+    name = _tag_or_prefix_of(request)
+    if request.request_id is None:
+        return await _invalidate_matching(caches, request, name)
+    return await _invalidate_matching_once(caches, request, name)
+
+
+async def _invalidate_matching(caches: CacheContext, request: InvalidateRequest, name: bytes) -> Invalidated:
+    """Remove the values whose tag or prefix is `name`."""
     if request.tag is not UNSET:
-        removal = await remove_tagged(caches, encode_name("tag", request.tag))
-        return Invalidated(invalidated=removal.removed, more=True if removal.has_more else UNSET)
-    return await _invalidate_keys(caches, request)
+        removed, has_more = await remove_tagged(caches, name)
+    else:
+        removal = PrefixRemoval(caches, name)
+        has_more = await removal.run()
+        removed = removal.removed
+    return Invalidated(invalidated=removed, more=True if has_more else UNSET)
+
+
+async def _invalidate_matching_once(caches: CacheContext, request: InvalidateRequest, name: bytes) -> Invalidated:
+    """Only a complete removal has an outcome, so the retry of an interrupted one removes the rest."""
+    identity = identity_of(INVALIDATE.name, request, request.request_id)
+    partition = caches.keys.partition_of(name)
+    try:
+        earlier = await caches.scripts.call(REMOVAL_OUTCOME, partition, identity)
+    except ScriptAbsent:  # an upgrade is not activated yet
+        return await _invalidate_matching(caches, request, name)
+    if not earlier.is_ok:
+        raise _refusal(earlier, request)
+    if earlier.removed:
+        return Invalidated(invalidated=int(earlier.removed))
+    response = await _invalidate_matching(caches, request, name)
+    if not response.more:
+        with Changes() as changes:
+            changes.note()
+            await caches.scripts.call(REMOVAL_OUTCOME, partition, identity, removed=response.invalidated)
+    return response
 
 
 async def _invalidate_keys(caches: CacheContext, request: InvalidateRequest) -> Invalidated:
@@ -160,14 +199,15 @@ def _validate(request: InvalidateRequest) -> None:
         raise FieldInvalid(field="all", reason=f"can be used with prefix, not with {selector}")
 
 
-async def _invalidate_prefix(caches: CacheContext, prefix: str, *, allows_short: bool) -> Invalidated:
-    encoded = encode_name("prefix", prefix) if prefix else b""
-    if len(encoded) < PREFIX_BYTES_MIN and not allows_short:
+def _tag_or_prefix_of(request: InvalidateRequest) -> bytes:
+    """Raises FieldInvalid."""
+    if request.tag is not UNSET:
+        return encode_name("tag", request.tag)
+    prefix = encode_name("prefix", request.prefix) if request.prefix else b""
+    if len(prefix) < PREFIX_BYTES_MIN and request.all is not True:
         reason = (
-            f"has {len(encoded)} bytes: a prefix of less than {PREFIX_BYTES_MIN} may match nearly every key, "
+            f"has {len(prefix)} bytes: a prefix of less than {PREFIX_BYTES_MIN} may match nearly every key, "
             "and needs all: true"
         )
         raise FieldInvalid(field="prefix", reason=reason)
-    removal = PrefixRemoval(caches, encoded)
-    has_more = await removal.run()
-    return Invalidated(invalidated=removal.removed, more=True if has_more else UNSET)
+    return prefix

@@ -18,6 +18,7 @@ pytestmark = pytest.mark.slow
 
 NEW_SCRIPTS: set[str] = {
     "cache.refund_rate_limit",
+    "cache.removal_outcome",
     "queue.configure_keys",
     "queue.key_limits",
     "queue.limit_deliveries",

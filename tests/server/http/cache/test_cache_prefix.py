@@ -146,3 +146,24 @@ def test_invalid_prefix_is_refused_and_removes_nothing(
     answer = one.post("/cache/invalidate", body)
     assert (answer.status, answer.json["field"]) == (422, field)
     assert found(one, "abc", "k") == ["abc", "k"]
+
+
+@pytest.mark.parametrize("field", ["tag", "prefix"])
+def test_retry_with_a_request_id_leaves_later_values(pair: tuple[list[NodeProcess], RedisServer], field: str) -> None:
+    (one, two, _), _ = pair
+    name = f"retried-{field}"
+    request = {field: name, "request_id": name}
+    put(one, f"{name}:1", f"{name}:2", tags=[name])
+    assert one.ok("/cache/invalidate", **request)["invalidated"] == 2
+    put(two, f"{name}:3", tags=[name])
+    assert two.ok("/cache/invalidate", **request)["invalidated"] == 2
+    assert found(two, f"{name}:3") == [f"{name}:3"]
+
+
+@pytest.mark.slow
+def test_request_that_left_more_goes_on_under_the_same_id(pair: tuple[list[NodeProcess], RedisServer]) -> None:
+    (one, _, _), _ = pair
+    for number in range(1001):
+        one.ok("/cache/put", key=f"{{large}}:{number}", value=1, tags=["large"])
+    responses = [one.ok("/cache/invalidate", tag="large", request_id="large") for _ in range(2)]
+    assert responses == [{"ok": True, "invalidated": 1000, "more": True}, {"ok": True, "invalidated": 1}]
