@@ -1,7 +1,7 @@
 --- queue.dead_groups: group a page of the dead letters by their reason and error.
 -- Promises: changes nothing. Errors that differ only in numbers, ids and email addresses form one group, but different HTTP
---   statuses and exit codes form different groups. The whole text is compared. Letters that arrive or leave between pages may
---   be missed or counted twice.
+--   statuses and exit codes form different groups. The whole text is compared, except the end of one that was cut at its length
+--   limit. Letters that arrive or leave between pages may be missed or counted twice.
 -- KEYS: fence messages dead
 -- ARGV:
 --   offset: number of letters to skip, from the oldest
@@ -11,9 +11,11 @@
 --     separated by <nul>, oldest first
 -- Complexity: O(log m + n) with m dead letters and n = 400, or fewer if their distinct errors exceed 160 KB
 -- Retry: read-only
+local Limits = require("limits")
 local Record = require("queue.lib.storage.record")
 
 local page_max, page_bytes_max = 400, 160000
+local split_bytes_max, cut_step_bytes = 40, 250
 
 -- Quotes count as part of an email address, because Python's repr chooses ' or " depending on the characters of the address.
 local address_character = "[%w%.%+%-_'\"\128-\255]"
@@ -38,15 +40,43 @@ local function pattern_of(text)
   return status .. " " .. exit_code .. "\0" .. string.gsub(text, "%f[%x]%x*%d[%x%-]*", "#")
 end
 
-local patterns, compared_bytes = {}, 0
-
-local function cached_pattern_of(text)
-  if not patterns[text] then
-    patterns[text] = pattern_of(text)
-    compared_bytes = compared_bytes + #text
+-- Clients cut an error after a number of characters. JavaScript counts a character of four bytes as two.
+local function is_cut_error(text)
+  if #text < Limits.nack_error_length_max then
+    return false
   end
-  return patterns[text]
+  local _, continuation_bytes = string.gsub(text, "[\128-\191]", "")
+  local _, wide_characters = string.gsub(text, "[\240-\244]", "")
+  return #text - continuation_bytes + wide_characters >= Limits.nack_error_length_max
 end
+
+-- Clients cut a reason after a number of bytes, and drop a character that this splits.
+local function is_cut_reason(text)
+  return #text > Limits.name_bytes_max - 4
+end
+
+-- Where a text was cut depends on the lengths of its numbers, and the cut may have split an id or an address. So the last bytes
+-- are ignored, and the length of the pattern is rounded down.
+local function pattern_of_cut(text)
+  local pattern = pattern_of(string.sub(text, 1, -split_bytes_max - 1))
+  return string.sub(pattern, 1, math.max(#pattern - #pattern % cut_step_bytes, cut_step_bytes))
+end
+
+local compared_bytes = 0
+
+-- Returns a function that computes the pattern of each distinct text once.
+local function cached_patterns(is_cut)
+  local patterns = {}
+  return function(text)
+    if not patterns[text] then
+      patterns[text] = is_cut(text) and pattern_of_cut(text) or pattern_of(text)
+      compared_bytes = compared_bytes + #text
+    end
+    return patterns[text]
+  end
+end
+
+local pattern_of_reason, pattern_of_error = cached_patterns(is_cut_reason), cached_patterns(is_cut_error)
 
 local page = redis.call("ZRANGE", KEYS.dead, ARGV.offset, ARGV.offset + page_max - 1, "WITHSCORES")
 local fields = {}
@@ -62,7 +92,7 @@ for at = 1, #page, 2 do
   examined = examined + 1
   local id, died_ms = page[at], page[at + 1]
   local text, reason = Record.error_of(found[at] or ""), Record.without_claim(found[at + 1])
-  local name = cached_pattern_of(reason) .. "\0" .. cached_pattern_of(text)
+  local name = pattern_of_reason(reason) .. "\0" .. pattern_of_error(text)
   local group = by_name[name]
   if not group then
     group = { name = string.sub(redis.sha1hex(name), 1, 12), first_ms = died_ms, ids = {} }

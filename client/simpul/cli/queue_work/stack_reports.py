@@ -8,6 +8,8 @@ from __future__ import annotations
 
 import re
 
+from simpul.cli.queue_work.cut_errors import characters_of
+
 _CAUSED_BY = "; caused by "
 _CAUSES_MAX = 3
 
@@ -36,6 +38,8 @@ _RUNTIME_PREFIX = re.compile(
     r'error: Uncaught (?:\(in promise\) )?|Exception in thread ".*?" |Caused by: '
     r"|UnhandledPromiseRejection: .*?\. (?=The promise)"
 )
+_PRINTED_TWICE = re.compile(r"(error: (.+))\n\2\s*", re.DOTALL)
+"""Bun repeats a thrown string or number below its title."""
 _CAUSE = re.compile(r"^( +)\[cause\]: (.*(?:\n\1.*)*)", re.MULTILINE)
 
 
@@ -60,14 +64,17 @@ def _message_in(text: str) -> str:
         text = _SOURCE_BELOW.sub("", text)
         titles = (list(re.finditer(title, text, re.MULTILINE)) for title in _TITLES)
         message = next((text[found[-1].start() :] for found in titles if found), text)
+    if repeated := _PRINTED_TWICE.fullmatch(message):
+        return repeated[1]
     prefix = _RUNTIME_PREFIX.match(message)
     return message[prefix.end() :] if prefix else message
 
 
 def _joined(messages: list[str], chars_max: int) -> str:
     """Shortens the longest messages, so that the start of each fits."""
-    lines = [" ".join(message.split()) for message in messages]
-    width = chars_max
-    while len(joined := _CAUSED_BY.join(line[:width] for line in lines)) > chars_max:
+    lines = [characters_of(" ".join(message.split())) for message in messages]
+    room = chars_max - len(_CAUSED_BY) * (len(lines) - 1)
+    width = room
+    while sum(min(len(line), width) for line in lines) > room:
         width -= 1
-    return joined
+    return _CAUSED_BY.join("".join(line[:width]) for line in lines)

@@ -52,6 +52,13 @@ def test_thrown_object_on_several_lines_becomes_one_line(printed: str, cause: st
     assert cause_in(f"/srv/job.js:1\nthrow problem;\n^\n{printed}\n\nNode.js v20.20.2") == cause
 
 
+@pytest.mark.parametrize("report", ["{}", "{}\n    at run (/srv/job.js:1:2)"])
+def test_errors_that_differ_in_numbers_and_ids_are_cut_at_the_same_place(report: str) -> None:
+    subjects = ("7", "123456", "fe3b2c1d-0a4e-4f6b-9c7d-2e8f1a5b6c3d", "ann@example.com")
+    errors = {subject: f"Error: {subject} has {'a long story ' * 40} at job.pl line 1." for subject in subjects}
+    assert len({cause_in(report.format(error)).replace(subject, "#") for subject, error in errors.items()}) == 1
+
+
 def test_long_message_leaves_room_for_its_cause() -> None:
     message = "Error: query failed" + "\nselect a long list of columns" * 20
     cause = cause_in(f"{message}\n    at run (/srv/job.js:1:2) {{\n  [cause]: 'disk full'\n}}")

@@ -226,6 +226,21 @@ def test_errors_that_differ_only_at_their_end_are_separate_groups(
     assert [group["error"] for group in node.ok("/queue/dead-groups", topic=topic)["groups"]] == errors
 
 
+@pytest.mark.parametrize("story", ["a long story ", "eine längere Erzählung ", "mail to ann@example.com failed, "])
+def test_errors_that_were_cut_at_their_limit_are_one_group(node: NodeProcess, topic: str, story: str) -> None:
+    errors = [f"Timeout: order {10**digits}: {story * 200}"[:2000] for digits in range(12)]
+    fail(node, topic, [*errors, f"Timeout: order 1: {story * 40} but another end {story * 200}"[:2000]])
+    assert [group["count"] for group in node.ok("/queue/dead-groups", topic=topic)["groups"]] == [12, 1]
+
+
+def test_reasons_that_were_cut_at_their_limit_are_one_group(node: NodeProcess, topic: str) -> None:
+    node.ok("/queue/publish", topic=topic, messages=[{"data": 1}] * 12)
+    for digits, delivery in enumerate(take(node, topic)):
+        reason = f"order {10**digits}: {'eine längere Erzählung ' * 40}".encode()[:512].decode(errors="ignore")
+        node.ok("/queue/bury", topic=topic, receipt=delivery["receipt"], reason=reason)
+    assert [group["count"] for group in node.ok("/queue/dead-groups", topic=topic)["groups"]] == [12]
+
+
 def test_errors_that_differ_in_email_addresses_are_one_group(node: NodeProcess, topic: str) -> None:
     addresses = ("ann@example.com", "b.o+b7@mail.example.org", "zoë@bücher.example", "o'neil@a.test", "status@a.test")
     unknown = [f"Refused: {{{address!r}: (550, '<{address}> is unknown')}}" for address in addresses]
