@@ -15,8 +15,6 @@ from pathlib import Path
 
 import pytest
 import redis
-from click.testing import CliRunner
-from simpul.cli.main import cli
 
 from simpul_server.development import dev_cluster, local_redis
 from tests.harness.nodes.edited_releases import STEP_OF_TWO, edited_scripts, release, scripts_of, simpul
@@ -199,14 +197,32 @@ def test_a_port_asked_for_twice_is_named(tmp_path: Path, ups: list[Up], words: s
     assert f"is asked for twice: {overlap}" in up.said
 
 
-@pytest.mark.parametrize(("port", "metrics_port"), [(8001, 9001), (8101, 9101), (65_000, 64_000), (64_535, 63_535)])
-def test_metrics_ports_move_with_the_port(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, port: int, metrics_port: int
+def test_a_port_beyond_the_last_one_names_its_option(tmp_path: Path, ups: list[Up]) -> None:
+    ups.append(up := Up(tmp_path / "data", "--port", "65534"))
+    assert up.process.wait(DEADLINE_S) == 1
+    assert "port 65536 does not exist: choose a lower --port" in up.said
+
+
+@pytest.mark.parametrize(
+    ("port", "taken", "metrics_port"),
+    [
+        (8001, 0, 9001),
+        (8101, 0, 9101),
+        (65_000, 0, 64_000),
+        (64_535, 0, 63_535),
+        (7001, 8002, 9001),
+        (8001, 9002, 9001),
+    ],
+)
+def test_metrics_ports_move_with_the_port_if_they_are_free(
+    monkeypatch: pytest.MonkeyPatch, port: int, taken: int, metrics_port: int
 ) -> None:
-    started: list[dev_cluster.Options] = []
-    monkeypatch.setattr(dev_cluster, "run", started.append)
-    CliRunner().invoke(cli, ["up", "--port", str(port), "--data", str(tmp_path)])
-    assert [options.metrics_port for options in started] == [metrics_port]
+    def probe(host: str, probed: int) -> None:
+        if probed == taken:
+            raise OSError("Address already in use")
+
+    monkeypatch.setattr(dev_cluster, "_probe_port", probe)
+    assert dev_cluster.default_metrics_port(port, 3, "127.0.0.1") == metrics_port
 
 
 def test_up_does_not_mistake_another_server_for_its_local_redis(tmp_path: Path, server: RedisServer) -> None:
