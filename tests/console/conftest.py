@@ -47,8 +47,8 @@ def page(tab: Page) -> Iterator[Page]:
     errors: list[str] = []
 
     def record(event: Any) -> None:
-        # Tests request messages and holds that are gone, and send settings that are refused.
-        if getattr(event, "type", "error") == "error" and not re.search("status of (404|409|422)", str(event)):
+        # Tests request messages and holds that are gone or replaced, and send settings that are refused.
+        if getattr(event, "type", "error") == "error" and not re.search("status of (404|409|412|422)", str(event)):
             errors.append(str(event))
 
     tab.set_viewport_size(WINDOW)

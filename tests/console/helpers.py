@@ -72,5 +72,5 @@ def changed_response(page: Page, url: str, **fields: Any) -> Iterator[None]:
 
 
 def fail_once(page: Page, file: str, status: int = 422) -> None:
-    """Refuses the next request for a file. The `page` fixture tolerates only the statuses 404, 409 and 422."""
+    """Refuses the next request for a file. The `page` fixture tolerates only the statuses 404, 409, 412 and 422."""
     page.route(f"**/{file}", lambda route: route.fulfill(status=status), times=1)

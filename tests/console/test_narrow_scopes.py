@@ -9,7 +9,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from simpul_server.access.credential import Credential
 from tests.console.helpers import HOUR_MS, open_page, start
-from tests.harness.support import NodeProcess, cluster, redis_server
+from tests.harness.support import NodeProcess, call, cluster, redis_server
 
 pytestmark = pytest.mark.slow
 SECRET = "5" * 48
@@ -73,3 +73,19 @@ def test_cache_page_asks_for_a_prefix_within_the_scopes(page: Page, protected_no
     expect(page.get_by_role("main").get_by_role("alert")).to_have_count(0)
     page.get_by_label("Begins with").fill("shop")
     expect(page.get_by_role("list", name="Listed keys")).to_have_text("shop:price")
+
+
+def test_refused_reads_are_not_repeated_by_other_pages_or_a_reload(page: Page, protected_node: NodeProcess) -> None:
+    def refusals_after_a_tour() -> list[str]:
+        page.reload()
+        for name in ("now", "cluster", "audit", "caches"):
+            open_page(page, name)
+            expect(page).to_have_title(f"{name.title()} · Simpul")
+            expect(page.get_by_role("main")).to_contain_text("cluster:read")
+            expect(page.get_by_text("Loading…")).to_have_count(0)
+        entries = call(f"{protected_node.url}/audit", headers={"authorization": ROOT_AUTHORIZATION}).json["entries"]
+        return [entry["action"] for entry in entries if entry["about"].get("scope") == "cluster:read"]
+
+    refusals_after_a_tour()
+    refusals = refusals_after_a_tour()
+    assert sorted(refusals) == sorted(set(refusals))

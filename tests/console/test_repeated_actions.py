@@ -97,3 +97,12 @@ def test_refused_action_is_a_new_request_when_it_is_confirmed_again(page: Page, 
     with page.expect_request("**/queue/run-schedule") as accepted:
         repeat(dialog, "Run now", "Published as")
     assert refused.value.post_data != accepted.value.post_data
+
+
+@pytest.mark.slow
+def test_invalidation_by_tag_goes_on_until_no_value_is_left(page: Page, node: NodeProcess) -> None:
+    for number in range(1001):
+        node.ok("/cache/put", key=f"{{many}}:{number}", value=1, tags=["many"])
+    open_page(page, "caches")
+    confirm(page, "Invalidate by tag", Tag="many")
+    assert node.ok("/cache/invalidate", tag="many")["invalidated"] == 0

@@ -23,18 +23,24 @@ function moveFocusToList(button) {
   if (document.activeElement === button) button.closest("[role=region]")?.focus({ preventScroll: true });
 }
 
+async function attempt({ check, run, requests }, values) {
+  await check?.();
+  return run(values, requests.beginAttempt());
+}
+
 /**
  * A button with a confirmation dialog. `fields` are names and labels of required inputs, and `children` are other inputs.
  * `run` gets their values and a `post` that is safe to repeat, and returns a sentence.
- * An open dialog keeps the `label`, `question` and `run` with which it was opened, whatever the page loads meanwhile.
+ * `check` runs before each attempt, and throws if the target is no longer the one that was shown.
+ * An open dialog keeps the `label`, `question`, `check` and `run` with which it was opened, whatever the page loads meanwhile.
  */
-export function Action({ label, question, fields = [], children, danger = false, disabled = false, canConfirm = true, run, onDone }) {
+export function Action({ label, question, fields = [], children, danger = false, disabled = false, canConfirm = true, check, run, onDone }) {
   const button = useRef();
   const dialog = useRef();
   const asked = useRef();
   const [state, setState] = useState(null);
   const open = () => {
-    asked.current = { label, question, run, requests: new DialogRequests() };
+    asked.current = { label, question, check, run, requests: new DialogRequests() };
     setState({});
   };
   useLayoutEffect(() => () => moveFocusToList(button.current), []);
@@ -47,7 +53,7 @@ export function Action({ label, question, fields = [], children, danger = false,
     event.preventDefault();
     const values = Object.fromEntries(new FormData(event.target));
     setState({ isBusy: true });
-    const outcome = await asked.current.run(values, asked.current.requests.beginAttempt()).then((done) => ({ done }), (error) => ({ error }));
+    const outcome = await attempt(asked.current, values).then((done) => ({ done }), (error) => ({ error }));
     // The dialog may have been closed meanwhile.
     if (dialog.current?.open) setState(outcome);
     else onDone?.();

@@ -4,6 +4,8 @@ import { BASE } from "./base-url.js";
 import { escapedJson } from "./escapes.js";
 
 const KEY = "simpul-key";
+const FORBIDDEN = "simpul-forbidden";
+const FORBIDDEN_KEPT = 100;
 const REQUEST_TIMEOUT_MS = 60_000;
 // A node sends something every 10 s on a stream without events.
 const STREAM_SILENCE_MS = 25_000;
@@ -14,7 +16,20 @@ const MARK = `exact-${Math.random().toString(36).slice(2)}:`;
 /** The key is stored per tab, so the next person to open the browser does not get it. */
 export const key = {
   get: () => sessionStorage.getItem(KEY) ?? "",
-  set: (value) => (value ? sessionStorage.setItem(KEY, value) : sessionStorage.removeItem(KEY)),
+  set(value) {
+    sessionStorage.removeItem(FORBIDDEN);
+    if (value) sessionStorage.setItem(KEY, value);
+    else sessionStorage.removeItem(KEY);
+  },
+};
+
+/** The node's responses to reads that the key's scopes forbid, by request. Scopes never change, and each refusal is audited. */
+const forbidden = {
+  all: () => JSON.parse(sessionStorage.getItem(FORBIDDEN)) ?? {},
+  add(request, text) {
+    const latest = Object.entries({ ...this.all(), [request]: text }).slice(-FORBIDDEN_KEPT);
+    sessionStorage.setItem(FORBIDDEN, JSON.stringify(Object.fromEntries(latest)));
+  },
 };
 
 /** A number as it was written, since JavaScript would round it: fencing tokens are such numbers. */
@@ -120,23 +135,34 @@ function bodyOf({ response, text }) {
   return body;
 }
 
+/** Like `exchange`, but a read that the key's scopes forbid is sent only once. */
+async function read(path, options, signal) {
+  const request = `${path} ${options.body ?? ""}`;
+  const known = forbidden.all()[request];
+  if (known) return { response: new Response(null, { status: 403 }), text: known };
+  const { response, text } = await exchange(path, options, signal);
+  if (response.status === 403 && /"code":"scope_missing"/.test(text)) forbidden.add(request, text);
+  return { response, text };
+}
+
 /** Parameters without a value are left out. */
 export async function get(path, parameters = {}, signal) {
   const given = Object.entries(parameters).filter(([, value]) => value !== "" && value != null);
   const query = new URLSearchParams(given).toString();
-  return bodyOf(await exchange(query ? `${path}${path.includes("?") ? "&" : "?"}${query}` : path, {}, signal));
+  return bodyOf(await read(query ? `${path}${path.includes("?") ? "&" : "?"}${query}` : path, {}, signal));
 }
 
 /** This node's metrics, by their name with its labels. */
 export async function getMetrics() {
-  const { response, text } = await exchange("/metrics", {});
+  const { response, text } = await read("/metrics", {});
   if (!response.ok) return bodyOf({ response, text });
   const samples = text.matchAll(/^(simpul_.*) (\S+)$/gm);
   return new Map([...samples].map(([, name, value]) => [name, Number(value)]));
 }
 
+/** Only an action has a request id. */
 export async function post(path, body) {
-  return bodyOf(await exchange(path, { method: "POST", body: stringify(body) }));
+  return bodyOf(await (body.request_id ? exchange : read)(path, { method: "POST", body: stringify(body) }));
 }
 
 /** Calls `onEvent(name, data)` for each event until the node or `signal` ends the stream. EventSource cannot send a key. */

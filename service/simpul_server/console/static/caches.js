@@ -7,6 +7,7 @@ import { CacheKeys } from "./cache-keys.js";
 import { escaped } from "./escapes.js";
 import { EVERY_MS, useLive } from "./live.js";
 import { Json, Problem, count, plural } from "./parts.js";
+import { replaced } from "./shown.js";
 
 // The node renders all its metrics for each request.
 const METRICS_EVERY_MS = 15_000;
@@ -37,12 +38,27 @@ function Statistics() {
 
 function Value({ cacheKey, found, onDone }) {
   const remove = async (_, post) => {
-    await post("/cache/invalidate", { key: cacheKey });
-    return "It is removed from all nodes.";
+    try {
+      await post("/cache/invalidate", { key: cacheKey, if_version: found.version });
+      return "It is removed from all nodes.";
+    } catch (error) {
+      if (error.code !== "version_mismatch") throw error;
+      if (Number(error.version) === 0) return "It had already expired or been removed.";
+      throw replaced(`${cacheKey} has been overwritten`);
+    }
   };
   if (!found.found) return html`<p role="status">There is no value for ${escaped(cacheKey)}.</p>`;
   return html`<section class="found" role="status"><${Json} value=${found} />
-    <${Action} label="Invalidate" danger question=${`Remove ${cacheKey} from all nodes, also if it has been overwritten since it was shown?`} run=${remove} onDone=${onDone} /></section>`;
+    <${Action} label="Invalidate" danger question=${`Remove ${cacheKey} from all nodes?`} run=${remove} onDone=${onDone} /></section>`;
+}
+
+async function invalidateMatching(selector, post) {
+  let removed = 0;
+  for (;;) {
+    const { invalidated, more } = await post("/cache/invalidate", selector);
+    removed += invalidated;
+    if (!more) return `${plural(removed, "value")} removed.`;
+  }
 }
 
 const SELECTORS = [["tag", "Tag"], ["prefix", "Prefix"]];
@@ -84,6 +100,5 @@ export function Caches() {
     <${CacheKeys} changes=${changes} onRefresh=${refresh} onKey=${onKey} />
     <h2>Remove many</h2>
     <div class="actions">${SELECTORS.map(([name, title]) => html`<${Action} label=${`Invalidate by ${name}`} danger fields=${[{ name, title }]}
-      question=${`Remove all values with this ${name} from all nodes? They are not counted first.`} onDone=${refresh}
-      run=${async (values, post) => `${plural((await post("/cache/invalidate", values)).invalidated, "value")} removed.`} />`)}</div></div>`;
+      question=${`Remove all values with this ${name} from all nodes? They are not counted first.`} run=${invalidateMatching} onDone=${refresh} />`)}</div></div>`;
 }

@@ -7,6 +7,7 @@ import { escaped } from "./escapes.js";
 import { withHints } from "./hints.js";
 import { useLive } from "./live.js";
 import { Problem, plural } from "./parts.js";
+import { checkMessages } from "./shown.js";
 import { childCount, isOpen } from "./waits.js";
 
 function effectsOf({ state, journal: { steps = [], cleanups = [] } = {}, message: { headers = {} } }) {
@@ -32,13 +33,14 @@ function Effects({ about, id }) {
   return effectsOf(job).map((effect) => html`<p>${escaped(effect)}</p>`);
 }
 
-export function Cancel({ about, id, onDone }) {
+export function Cancel({ about, row, onDone }) {
+  const { id } = row;
   const cancel = async (_, post) => {
     const { cancelled, state, elsewhere, warning } = await post("/queue/cancel", { ...about, id });
     if (!cancelled) return withHints(`Too late: it is ${state}.`, about, { elsewhere });
     const outcome = state === "cancelling" ? "Its worker is asked to stop. It is not delivered again." : "It is cancelled.";
     return withHints(outcome, about, { warning });
   };
-  return html`<${Action} label="Cancel job" danger question=${`Cancel ${id}? It will not be delivered again.`} run=${cancel} onDone=${onDone}>
+  return html`<${Action} label="Cancel job" danger question=${`Cancel ${id}? It will not be delivered again.`} check=${() => checkMessages(about, [row])} run=${cancel} onDone=${onDone}>
     <div><${Effects} about=${about} id=${id} /></div><//>`;
 }

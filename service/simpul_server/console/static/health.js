@@ -1,7 +1,7 @@
 // What is wrong with the node, the cluster, the API key or the parts of the page.
 
 import { useEffect, useState } from "./vendor/htm-preact.js";
-import { Refusal, abandonRequests, get, lacksScope, needsKey } from "./api.js";
+import { Refusal, abandonRequests, get, needsKey } from "./api.js";
 import { EVERY_MS, isResting, live, parts, sleep } from "./live.js";
 
 const PROBE_TIMEOUT_MS = 5000;
@@ -32,13 +32,12 @@ async function probe() {
   return ask(SECOND_PROBE_TIMEOUT_MS);
 }
 
-/** A check that the API key may not make is not repeated, because each refusal is written to the audit log. */
 async function repeat(name, check) {
-  do {
+  for (;;) {
     checks[name] = await check();
     do await sleep(EVERY_MS);
     while (isResting());
-  } while (!lacksScope(checks[name].error));
+  }
 }
 
 export function startHealthChecks() {

@@ -12,6 +12,7 @@ import { ForSome, RESTART_EFFECT, RedriveSome, attemptsOf, describe, failureOf, 
 import { useLive } from "./live.js";
 import { Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, preciseDuration, titleOf } from "./parts.js";
 import { originOf } from "./relatives.js";
+import { checkMessages } from "./shown.js";
 import { Timeline, spanOfJob } from "./timeline.js";
 import { Traceback, errorFirst } from "./traceback.js";
 import { errorOfStep, isOpen, missedSignalOf, retryErrorOf, signalsOf, waitsOf } from "./waits.js";
@@ -100,12 +101,12 @@ function Facts({ about, job }) {
   return html`<dl class="facts">${facts.filter(([, value]) => value).map(([title, value]) => html`<dt>${title}</dt><dd>${value}</dd>`)}</dl>`;
 }
 
-function SendSignal({ about, id, names, onDone }) {
+function SendSignal({ about, id, names, check, onDone }) {
   const send = async ({ name, data }, post) => {
     const { outcome } = await post("/queue/signal", { ...about, id, name, data: parse(data) });
     return outcome === "stored" ? `The signal “${name}” is sent.` : `The job does not get it: ${NOT_SIGNALLED[outcome] ?? outcome}.`;
   };
-  return html`<${Action} label="Send signal" question=${`Send a signal to ${id}?`} run=${send} onDone=${onDone}>
+  return html`<${Action} label="Send signal" question=${`Send a signal to ${id}?`} check=${check} run=${send} onDone=${onDone}>
     <label>Signal <select name="name">${names.map((name) => html`<option value=${name}>${name}</option>`)}</select></label>
     <label>Data as JSON <textarea name="data" required rows="4" defaultValue="null" /></label><//>`;
 }
@@ -114,6 +115,7 @@ function Actions({ about, job, onDone }) {
   const { id, state, message, journal } = job;
   const signals = UNFINISHED.includes(state) ? [...new Set(journal?.steps.flatMap(signalsOf))] : [];
   const isDead = isRedrivable(job);
+  const check = () => checkMessages(about, [job]);
   const copy = async ({ data }, post) => {
     // A copy is no child and no cleanup.
     const headers = message.headers && Object.fromEntries(Object.entries(message.headers).filter(([name]) => !RELATIONS.test(name)));
@@ -126,11 +128,11 @@ function Actions({ about, job, onDone }) {
   const reach = about.subscription ? `, for every subscription of ${about.topic}` : "";
   const copyQuestion = `Publish a new message with this content${reach}? It does not inherit a delay or an expiry. The old one stays where it is.`;
   return html`<div class="actions">
-    ${signals.length > 0 && html`<${SendSignal} about=${about} id=${id} names=${signals} onDone=${onDone} />`}
+    ${signals.length > 0 && html`<${SendSignal} about=${about} id=${id} names=${signals} check=${check} onDone=${onDone} />`}
     ${isDead && html`<${RedriveSome} about=${about} state=${listOf(job)} rows=${[job]} onDone=${onDone} />`}
-    ${isDead && journal && html`<${Action} danger label="Restart" disabled=${isRestartSkipped(job)} question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} run=${(_, post) => redrive(post, { ...about, ids: [id], restart: true })} onDone=${onDone} />`}
-    ${UNFINISHED.includes(state) && html`<${Cancel} about=${about} id=${id} onDone=${onDone} />`}
-    <${ForSome} about=${about} state=${listOf(job)} targets=${[{ id, state: listOf(job) }]} onDone=${onDone} />
+    ${isDead && journal && html`<${Action} danger label="Restart" disabled=${isRestartSkipped(job)} question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} check=${check} run=${(_, post) => redrive(post, { ...about, ids: [id], restart: true })} onDone=${onDone} />`}
+    ${UNFINISHED.includes(state) && html`<${Cancel} about=${about} row=${job} onDone=${onDone} />`}
+    <${ForSome} about=${about} state=${listOf(job)} targets=${[{ id, message, state: listOf(job) }]} onDone=${onDone} />
     <${Action} label="Publish a copy" question=${copyQuestion} fields=${[{ name: "data", title: "JSON", value: stringify(message.data, 2), isLong: true }]} run=${copy} />
   </div>`;
 }

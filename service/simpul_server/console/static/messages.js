@@ -8,6 +8,7 @@ import { Hints, withHints } from "./hints.js";
 import { Cancel } from "./cancel.js";
 import { useCursor, useLive } from "./live.js";
 import { ACTIONS, Excerpt, JobLink, Json, Name, Problem, Table, TopicLink, count, duration, moment, plural, preciseDuration, titleOf } from "./parts.js";
+import { PEEK_MAX, checkMessages } from "./shown.js";
 import { errorOfStep, retryErrorOf, waitsOf } from "./waits.js";
 
 export const STATE_TITLES = { ready: "Ready", delayed: "Delayed", inflight: "In flight", waiting: "Behind an ordering key", dead: "Dead letters", finished: "Finished" };
@@ -21,7 +22,6 @@ const NO_MESSAGES = {
 };
 const TIME_TITLES = { dead: "Died", inflight: "Running for", delayed: "Status", finished: "Ended" };
 const PER_REQUEST = 1000;
-const PEEK_MAX = 100;
 const PAYLOAD_SHOWN = 500;
 const SKIPPED_SHOWN = 5;
 // The node sorts finished messages for each request.
@@ -168,14 +168,14 @@ function sourcesOf(letters) {
 export function RedriveSome({ about, state, rows, suffix = "", onDone }) {
   const ids = rows.map((row) => row.id);
   const question = state === "dead" ? `Deliver ${namesOf(ids)} again?` : `Send ${namesOf(ids)} back to ${sourcesOf(rows)}?`;
-  return html`<${Redrive} label=${`Redrive${suffix}`} question=${question} which=${{ ...about, ids }} onDone=${onDone} disabled=${rows.every((row) => row.redrive_skip)} />`;
+  return html`<${Redrive} label=${`Redrive${suffix}`} question=${question} which=${{ ...about, ids }} check=${() => checkMessages(about, rows)} onDone=${onDone} disabled=${rows.every((row) => row.redrive_skip)} />`;
 }
 
-/** The other buttons for these `targets`, each an `id` and its `state`. `state`: the one that they share, if any. `suffix` ends each label. */
+/** The other buttons for these `targets`, each an `id`, its `message` and its `state`. `state`: the one that they share, if any. `suffix` ends each label. */
 export function ForSome({ about, state, targets, suffix = "", onDone }) {
   const ids = targets.map(({ id }) => id);
   const them = namesOf(ids);
-  const shared = { onDone, disabled: !ids.length };
+  const shared = { check: () => checkMessages(about, targets), onDone, disabled: !ids.length };
   return html`
     ${state === "delayed" && html`<${Action} label=${`Deliver${suffix} now`} question=${`Make ${them} ready now? ${KICK_LIMIT}`} run=${(_, post) => kick(post, about, ids)} ...${shared} />`}
     ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?${removalNote(state)}`} run=${(_, post) => purgeShown(post, about, targets)} ...${shared} />`}`;
@@ -189,8 +189,10 @@ function scopeOf(about, state, total, ids) {
   return { them: `all ${noun}s of ${titleOf(about)}`, later: `${counted} Any that have arrived since are included.` };
 }
 
-/** `counts`: of the topic's messages by state. `letters`: the moved letters that the page shows. `ids`: given if it shows the whole list. */
-function ForAll({ about, state, counts, letters, ids, onDone }) {
+/** `counts`: of the topic's messages by state. `letters`: the moved letters that the page shows. `rows`: given if it shows the whole list. */
+function ForAll({ about, state, counts, letters, rows, onDone }) {
+  const ids = rows?.map((row) => row.id);
+  const shared = { check: rows && (() => checkMessages(about, rows)), onDone };
   const total = ids?.length ?? counts?.[state];
   const { them, later } = scopeOf(about, state, total, ids);
   const sendBack = `Send every dead letter in ${titleOf(about)} back to the topic in which it died? That includes ${sourcesOf(letters)}, and any other topic whose letters are here when you confirm.`;
@@ -198,10 +200,10 @@ function ForAll({ about, state, counts, letters, ids, onDone }) {
   const kickQuestion = `Deliver ${them} now?${later}${ids ? "" : ` This takes the first ${count(PER_REQUEST)}.`} ${KICK_LIMIT}`;
   const purgeAll = (_, post) => (ids ? purgeShown(post, about, ids.map((id) => ({ id, state }))) : purge(post, { ...about, state }, total));
   return html`
-    ${state === "dead" && html`<${Redrive} label="Redrive all" question=${redriveQuestion} which=${{ ...about, ids }} most=${total} onDone=${onDone} disabled=${!total} />`}
+    ${state === "dead" && html`<${Redrive} label="Redrive all" question=${redriveQuestion} which=${{ ...about, ids }} most=${total} ...${shared} disabled=${!total} />`}
     ${counts && letters.length > 0 && html`<${Redrive} label="Redrive all" question=${sendBack} which=${about} most=${counts.ready + counts.waiting + counts.dead} onDone=${onDone} />`}
-    ${state === "delayed" && html`<${Action} label="Deliver all now" question=${kickQuestion} run=${(_, post) => kick(post, about, ids)} onDone=${onDone} />`}
-    <${Action} label="Purge" danger question=${`Remove ${them} permanently?${later} This cannot be undone.${removalNote(state)}`} run=${purgeAll} onDone=${onDone} disabled=${total === 0} />`;
+    ${state === "delayed" && html`<${Action} label="Deliver all now" question=${kickQuestion} run=${(_, post) => kick(post, about, ids)} ...${shared} />`}
+    <${Action} label="Purge" danger question=${`Remove ${them} permanently?${later} This cannot be undone.${removalNote(state)}`} run=${purgeAll} ...${shared} disabled=${total === 0} />`;
 }
 
 function timeOf(state, row, nowMs) {
@@ -247,7 +249,7 @@ export function MessageTable({ about, state, label, rows, nowMs, none, onChange,
   const commonState = state ?? (states.size === 1 ? [...states][0] : undefined);
   const canRedrive = (row) => commonState === "dead" || isMovedLetter(row, state ?? row.state);
   const redrivable = rows?.filter((row) => selected.includes(row.id) && canRedrive(row));
-  const targets = rows?.filter((row) => selected.includes(row.id)).map((row) => ({ id: row.id, state: state ?? listOf(row) }));
+  const targets = rows?.filter((row) => selected.includes(row.id)).map((row) => ({ id: row.id, message: row.message, state: state ?? listOf(row) }));
   const columns = [
     isResting && [box("Select all of this page", shown), (row) => box(`Select ${row.id}`, [row.id])],
     ["Message", (row) => html`<${JobLink} topic=${about} id=${row.id} />
@@ -258,7 +260,7 @@ export function MessageTable({ about, state, label, rows, nowMs, none, onChange,
     hasAny((row) => row.finished_ms) && ["Duration", durationOf, true],
     hasAny((row) => row.attempts) && ["Attempts", attemptsOf, true],
     hasAny((row) => failureOf(row).error || failureOf(row).reason) && ["Error", (row) => html`<${Failure} ...${failureOf(row)} />`],
-    !isResting && [ACTIONS, (row) => html`<div class="actions"><${Cancel} about=${about} id=${row.id} onDone=${onDone} /></div>`],
+    !isResting && [ACTIONS, (row) => html`<div class="actions"><${Cancel} about=${about} row=${row} onDone=${onDone} /></div>`],
   ];
   return html`${isResting && shown.length > 0 && html`<div class="actions">
       ${hasAny(canRedrive) && html`<${RedriveSome} about=${about} state=${commonState} rows=${redrivable} suffix=" selected" onDone=${onDone} />`}
@@ -274,10 +276,9 @@ export function Messages({ about, state, counts, changes, onChange }) {
   const { value, error } = useLive(load, [offset], isFinished ? FINISHED_EVERY_MS : undefined, changes);
   const letters = value?.messages.filter((row) => isMovedLetter(row, state)) ?? [];
   const isWholeList = value && !Number(offset) && value.next == null;
-  const ids = isWholeList ? value.messages.map((row) => row.id) : undefined;
   return html`<div><h2>${STATE_TITLES[state]}</h2>
     <${Problem} error=${error} />
     ${!error && html`<${MessageTable} about=${about} state=${state} label=${STATE_TITLES[state]} rows=${value?.messages} nowMs=${value?.now_ms} none=${NO_MESSAGES[state]} onChange=${onChange}>
-      <${ForAll} about=${about} state=${state} counts=${counts} letters=${letters} ids=${ids} onDone=${onChange} /><//>`}
+      <${ForAll} about=${about} state=${state} counts=${counts} letters=${letters} rows=${isWholeList ? value.messages : undefined} onDone=${onChange} /><//>`}
     ${pager(value?.next, value?.messages)}</div>`;
 }
