@@ -131,14 +131,32 @@ async def test_task_whose_first_argument_would_become_self_is_refused(client, na
     assert is_marked_as_misfit(refusal.value)
 
 
-def test_bound_method_and_static_method_with_an_annotated_cls_are_tasks(sp, name):
-    class Shop:
-        def restock(self, amount: int = 1) -> None: ...
+class Models:
+    def restock(self, amount: int = 1) -> None: ...
 
+    @staticmethod
+    def train(cls) -> None: ...  # noqa: PLW0211
+
+    @staticmethod
+    def rate(self) -> None: ...  # noqa: PLW0211
+
+    @classmethod
+    def load(cls, amount: int = 1) -> None: ...
+
+
+def test_bound_and_static_methods_are_tasks_whatever_their_parameters_are_named(sp, name):
+    class Local:
         @staticmethod
-        def train(cls: int) -> None: ...  # noqa: PLW0211
+        @sp.task(name())
+        def train(cls) -> None: ...  # noqa: PLW0211
 
-    assert [sp.task(name())(method).call(2).args for method in (Shop().restock, Shop.train)] == [[2], [2]]
+    tasks = [sp.task(name())(method) for method in (Models().restock, Models.train, Models.rate, Models.load)]
+    assert [task.call(2).args for task in (*tasks, Local.train)] == [[2]] * 5
+
+
+def test_task_whose_first_argument_would_become_cls_is_refused(sp, name):
+    with pytest.raises(TypeError, match="would become `cls`"):
+        sp.task(name())(Models.load.__func__).call(2)
 
 
 @pytest.mark.parametrize("attribute", [lambda self, _: type(self)(), lambda _, name: {}[name]], ids=["any", "raises"])
