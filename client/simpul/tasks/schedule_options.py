@@ -2,53 +2,46 @@
 
 from __future__ import annotations
 
-import logging
+import msgspec
 
 from simpul.api_types import Schedule, ScheduleRequest
-from simpul.common.output.shell_command import shell_command
+from simpul.common.arguments.function_checks import signature_of
 from simpul.common.payload import decode
 from simpul.common.warn_once import warn_once
-from simpul.tasks.functions import TaskCall, decode_task_call
+from simpul.tasks.functions import TaskFunction, decode_task_call
 
 TASK_MARK = {"declared-by": "task"}
 """The header that distinguishes the schedules of tasks from those of `Topic.schedule`."""
-_log = logging.getLogger("simpul")
 
 
 def is_declared_by_task(stored: Schedule) -> bool:
     return TASK_MARK.items() <= _headers_of(stored).items()
 
 
-def warn_of_erased_options(replaced: Schedule, declared: ScheduleRequest) -> None:
-    """Logs the options that a task has erased, except those that an earlier version of the task has declared."""
-    erased = []
-    if not is_declared_by_task(replaced):
-        erased += _task_options_missing(replaced, declared)
-        if _headers_of(replaced).keys() - set(declared.headers or ()):
-            erased.append("its headers")
-    erased += _options_that_no_task_has(replaced)
-    if erased:
-        _log.warning(
-            "The schedule %r of %r has lost %s, because the task of that name replaces it whenever a worker starts. "
-            "Give `coalesce` and `missed` to the task's decorator. For other options, remove `cron` or `every` from "
-            "the decorator, and use only topic.schedule().",
-            declared.name,
-            declared.topic,
-            ", ".join(erased),
-        )
+def with_stored_options(declared: ScheduleRequest, stored: Schedule, task: TaskFunction) -> ScheduleRequest:
+    """Adds what `Topic.schedule` or an operator has set, so that a starting worker changes only what its task declares.
 
-
-def warn_of_ended_pause(replaced: Schedule, topic: str) -> None:
-    """Logs that a starting worker has resumed a schedule. A call of `Topic.schedule` may mean to, so it never warns."""
-    if replaced.next_ms is None:
-        _log.warning(
-            "The schedule %r of %r was paused, and publishes again because the task of that name replaces it whenever "
-            "a worker starts. To keep it paused, remove `cron` or `every` from the decorator. Or pause the whole "
-            "topic: %s",
-            replaced.name,
-            topic,
-            shell_command("simpul queue pause", topic),
-        )
+    A schedule that keeps such a header, `coalesce` or `missed` gets no `TASK_MARK`. With the mark, the next worker
+    would take them for options that an earlier version of the task has declared, and remove them.
+    """
+    request = msgspec.structs.replace(
+        declared,
+        paused=stored.next_ms is None or None,
+        key=stored.key,
+        priority=stored.priority,
+        ttl_ms=stored.ttl_ms,
+        starts_at_ms=stored.starts_at_ms,
+        ends_at_ms=stored.ends_at_ms,
+    )
+    if _has_arguments_for(stored, task):
+        request.data, request.notes = stored.data, stored.notes
+    headers = {name: text for name, text in (declared.headers or {}).items() if name not in TASK_MARK}
+    has_own_headers = bool(_headers_of(stored).keys() - headers.keys())
+    if not is_declared_by_task(stored) and (has_own_headers or _task_options_missing(stored, declared)):
+        request.headers = _headers_of(stored) | headers or None
+        request.coalesce = declared.coalesce or stored.coalesce
+        request.missed = declared.missed or stored.missed
+    return request
 
 
 def warn_of_missing_options(stored: Schedule, declared: ScheduleRequest) -> None:
@@ -71,23 +64,13 @@ def _task_options_missing(chosen: Schedule | ScheduleRequest, actual: Schedule |
     return missing
 
 
-def _options_that_no_task_has(stored: Schedule) -> list[str]:
-    options = {
-        "key": stored.key,
-        "priority": stored.priority,
-        "ttl": stored.ttl_ms,
-        "starts_at": stored.starts_at_ms,
-        "ends_at": stored.ends_at_ms,
-        "data": not _is_call_without_arguments(stored),
-    }
-    return [f"its {name}" for name, value in options.items() if value]
-
-
-def _is_call_without_arguments(stored: Schedule) -> bool:
+def _has_arguments_for(stored: Schedule, task: TaskFunction) -> bool:
     try:
-        return decode_task_call(stored.data) == TaskCall(stored.name)
-    except ValueError:
+        stored_call = decode_task_call(stored.data)
+        signature_of(task.function).bind(*stored_call.args, **stored_call.kwargs)
+    except (ValueError, TypeError):
         return False
+    return stored_call.task == task.name and bool(stored_call.args or stored_call.kwargs)
 
 
 def _headers_of(stored: Schedule) -> dict[str, str]:

@@ -14,13 +14,7 @@ from simpul.error import SimpulError
 from simpul.queue import schedules
 from simpul.queue.cron import normalised
 from simpul.tasks.functions import TaskCall, TaskFunction, TaskTable, decode_task_call
-from simpul.tasks.schedule_options import (
-    TASK_MARK,
-    is_declared_by_task,
-    warn_of_ended_pause,
-    warn_of_erased_options,
-    warn_of_missing_options,
-)
+from simpul.tasks.schedule_options import TASK_MARK, is_declared_by_task, warn_of_missing_options, with_stored_options
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import Sleep
 from simpul.worker.registration import RegisteredWorker
@@ -114,11 +108,10 @@ def declare(worker: RegisteredWorker, task: TaskFunction, replaced: api_types.Sc
     topic, client = worker.topic.name, worker.client
     headers = {**(worker.hooks.publish_headers(topic, None) or {}), **TASK_MARK}
     request = schedules.request(topic, task.name, TaskCall(task.name), headers=headers, **task.schedule)
+    if replaced is not None:
+        request = with_stored_options(request, replaced, task)
     yield from client._declared.send(worker.topic)
     yield from client._declared.schedule(topic, request)
-    if replaced is not None:
-        warn_of_erased_options(replaced, request)
-        warn_of_ended_pause(replaced, topic)
 
 
 def _stored_by_name(worker: RegisteredWorker) -> Flow[dict[str, api_types.Schedule]]:

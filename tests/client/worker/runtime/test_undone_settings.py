@@ -5,6 +5,7 @@ import time
 
 import pytest
 from simpul import Simpul, SimpulError, current_job
+from simpul.queue import schedules
 from simpul.worker import task_schedules
 
 from tests.client.worker import drained
@@ -151,20 +152,35 @@ async def start_worker(url, **options):
 
 
 @pytest.mark.parametrize(
-    ("arguments", "options", "expected"),
+    "options",
     [
-        ([], {"coalesce": True, "missed": "skip"}, "has lost coalesce=True, missed='skip'"),
-        ([7], {"key": "k", "ttl": 5, "headers": {"a": "b"}}, "has lost its headers, its key, its ttl, its data"),
-        ([], {"paused": True}, "was paused"),
+        {"coalesce": True, "missed": "skip"},
+        {"key": "k", "ttl": 5, "priority": 3, "headers": {"a": "b"}},
+        {"starts_at": 4_000_000_000, "ends_at": 4_100_000_000},
+        {"paused": True},
     ],
 )
-async def test_worker_warns_when_it_erases_options_of_a_schedule(
-    sp, movable_url, caplog, *, arguments, options, expected
-):
-    sp.topic("checks").schedule("noop", {"task": "noop", "args": arguments}, **YEARLY, **options)
-    await start_worker(movable_url)
-    (warning,) = caplog.messages
-    assert expected in warning
+async def test_workers_change_only_the_times_of_a_schedule(sp, movable_url, options):
+    topic = sp.topic("checks")
+    topic.schedule("noop", {"task": "noop"}, **YEARLY, **options)
+    (expected,) = sp._run(schedules.stored("checks"))
+    topic.schedule("noop", {"task": "noop"}, cron="0 0 2 2 *", **options)
+    for _ in range(2):
+        await start_worker(movable_url)
+    (kept,) = (schedule for schedule in sp._run(schedules.stored("checks")) if schedule.name == "noop")
+    compared = ["every_ms", "next_ms", "coalesce", "missed", "key", "ttl_ms", "priority", "starts_at_ms", "ends_at_ms"]
+    compared += options.keys() & {"headers"}
+    assert [getattr(kept, field) for field in compared] == [getattr(expected, field) for field in compared]
+
+
+@pytest.mark.parametrize(("task", "args", "kept"), [("scan", [7], [7]), ("scan", [7, 8], []), ("other", [7], [])])
+async def test_worker_keeps_the_arguments_of_a_schedule_if_they_fit_its_task(sp, task, args, kept):
+    topic = sp.topic("checks")
+    topic.schedule("scan", {"task": task, "args": args}, cron="0 0 2 2 *")
+    sp.task(topic, name="scan", **YEARLY)(lambda days=1: None)
+    async with workers_of(sp):
+        await until(lambda: topic.schedules()[0].cron is None, "the new times")
+    assert topic.schedules()[0].data.get("args", []) == kept
 
 
 async def test_moving_options_to_the_decorator_and_removing_them_does_not_warn(sp, movable_url, caplog):
@@ -172,6 +188,7 @@ async def test_moving_options_to_the_decorator_and_removing_them_does_not_warn(s
     await start_worker(movable_url, coalesce=True)
     await start_worker(movable_url)
     assert caplog.messages == []
+    assert not any(schedule.coalesce for schedule in sp._run(schedules.stored("checks")))
 
 
 async def test_running_worker_warns_when_another_program_erases_its_coalesce(sp, caplog, monkeypatch):
