@@ -78,7 +78,10 @@ def test_state_of_the_existing_job_decides_whether_its_id_is_taken(
 ) -> None:
     order = bring_into(state, sp, invoice)
     for argument, is_taken in [(order, is_same_call_taken), (8, is_other_call_taken)]:
-        if is_taken:
+        if (way, state) == ("batch", "ready"):
+            with pytest.raises(IdTaken, match="would not wait"):
+                WAYS[way](sp, invoice, argument)
+        elif is_taken:
             with pytest.raises(IdTaken, match=state):
                 WAYS[way](sp, invoice, argument)
         else:
