@@ -13,6 +13,7 @@ from the interpreters, with the `receipt` of the delivery:
     out_of_time  a step has ended after the time limit
     abandoned    the worker has logged that it no longer waits for a step
     outlived     it has logged that a step or the function has outlasted the whole bound on running steps
+    unasked      text: it has logged that the job has returned without asking for stored steps
 from the proxy:
     polling      worker: its first request for messages
     delivered    receipts
@@ -24,6 +25,7 @@ from the proxy:
     refused      receipt, path, code
     releasing    resource, token
 from the driver and the faults:
+    old_worker   worker: it starts with the client of a release
     enqueued, signalled, dead, lost, ended    id, and details
     redriven, skipped    id; and restart, or the reason
     final        id, state: of each job that has run, when the topics are drained

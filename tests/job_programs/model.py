@@ -42,6 +42,7 @@ def check(scenario: Scenario, history: History) -> list[Violation]:
         sagas.children_and_cleanups_are_enqueued_once,
         sagas.children_fail_for_a_reason,
         sagas.redrives_skip_for_a_reason,
+        model.replays_ask_for_all_stored_steps,
         model.trial_ends,
     )
     return [Violation(rule.__name__, text) for rule in rules for text in rule()]

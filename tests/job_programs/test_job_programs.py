@@ -69,7 +69,7 @@ def test_model_finds_that_a_saga_compensates_and_completes_if_its_failure_is_not
     job = Job("job", [saga | {"is_saga": True, "any_error": True}])
     with trial.servers(tmp_path, WITHOUT_STORED_FAILURES) as servers:
         violations, _ = trial.run(Scenario(0, [job], [Worker("async", is_old=True)], []), servers, tmp_path / "trial")
-    assert [rule for rule, _ in violations] == ["no_job_compensates_and_completes"]
+    assert [rule for rule, _ in violations] == ["no_job_compensates_and_completes", "replays_ask_for_all_stored_steps"]
     assert all("refund" in text for _, text in violations)
 
 

@@ -128,27 +128,60 @@ const KINDS = {
   children: (job, tasks) => job.children("children", [tasks.call("fail", [])], { returnFailures: true }),
 };
 
-async function everyKind(job, tasks, observe) {
+async function everyKind(job, tasks, observe = () => {}) {
   for (const [name, call] of Object.entries(KINDS)) {
     observe(name, await call(job, tasks).catch((error) => [error.constructor, error.message, { ...error }]));
   }
 }
 
-/** Runs `body` until it has returned, and again after a wait. */
-async function runTwice(t, body) {
+const unasked = ({ warnings }) =>
+  warnings.filter((line) => line.includes("never asked for")).map((line) => line.match(/".+?"/g).map(JSON.parse));
+
+/** Runs `first` until it has returned, and `replay` after a wait. Returns the steps that the warnings name. */
+async function runTwice(t, first, replay = first) {
+  let body = first;
   const run = (running) => body(running, tasks).then(() => running.waitFor("deployed"));
-  const { job, tasks, stopsAt } = await durable(t, run, { scan: () => 1, fail });
+  const { job, tasks, log, stopsAt } = await durable(t, run, { scan: () => 1, fail });
   for (const name of ["first", "signal"]) await job.signal(name, { by: [1, null] });
   await stopsAt("deployed");
+  body = replay;
   await job.signal("deployed");
   await job.result();
+  return unasked(log);
 }
 
 test("every kind of step has the same outcome in a replay", async (t) => {
   const outcomes = {};
   const observe = (name, outcome) => (outcomes[name] ??= []).push(outcome);
-  await runTwice(t, (job, tasks) => everyKind(job, tasks, observe));
+  assert.deepEqual(await runTwice(t, (job, tasks) => everyKind(job, tasks, observe)), []);
   for (const [first, ...replays] of Object.values(outcomes)) assert.deepEqual([first], replays.slice(-1));
+});
+
+test("removed steps of every kind are named", async (t) => {
+  assert.deepEqual(await runTwice(t, everyKind, async () => {}), [Object.keys(KINDS)]);
+});
+
+test("a renamed step is named, and nested steps are not", async (t) => {
+  const order = (name) => (job, tasks) =>
+    Promise.all([job.step("outer", () => everyKind(job, tasks)), job.step(name, () => 0)]);
+  assert.deepEqual(await runTwice(t, order("charge"), order("pay")), [["charge"]]);
+});
+
+test("a branch on the cause of a StepFailed is reported", async (t) => {
+  const ship = (job) => KINDS.failure(job).catch(({ cause }) => job.step(cause ? "other carrier" : "refund", () => 0));
+  assert.deepEqual(await runTwice(t, ship), [["other carrier"]]);
+});
+
+test("the loser of a race that got further in an earlier run is not reported", async (t) => {
+  const { job, log } = await durable(t, async ({ step, attempt }) => {
+    const lose = async () => {
+      for (const number of range(5)) await step(`slow ${number}`, () => 0);
+    };
+    const branches = [step("fast", () => 0), lose()];
+    await (attempt === 1 ? Promise.all(branches).then(() => assert.fail()) : Promise.race(branches));
+  });
+  await job.result();
+  assert.deepEqual(unasked(log), []);
 });
 
 test("the error for a repeated wait shows how to keep the name of the signal", async (t) => {

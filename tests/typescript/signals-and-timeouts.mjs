@@ -29,17 +29,24 @@ test("a checkout that overtakes items of the last run gets a warning", async (t)
 });
 
 for (const place of ["before a wait", "in a step", "after the last wait"]) {
-  test(`a send ${place} gets a warning only if a replay repeats it`, async (t) => {
-    const { job, log, stopsAt } = await durable(t, async ({ step, waitFor }) => {
-      if (place === "before a wait") await job.send("item");
-      if (place === "in a step") await step("add", () => job.send("item"));
-      await waitFor("go");
-      if (place === "after the last wait") await job.send("item");
+  test(`a send ${place} is refused only if a replay would repeat it`, async (t) => {
+    const { job, stopsAt } = await durable(t, async ({ receive, step, waitFor }) => {
+      try {
+        if (place === "before a wait") await job.send("item");
+        if (place === "in a step") await step("add", () => job.send("item"));
+        await waitFor("go");
+        if (place === "after the last wait") await job.send("item");
+      } catch ({ message }) {
+        refusals.push(message);
+      }
+      const next = () => receive("item", { timeoutMs: 0 }).catch(({ code }) => code);
+      return [await next(), await next()];
     });
+    const refusals = [];
     await stopsAt("go");
     await job.signal("go");
-    await job.result();
-    assert.equal(/sent "item" outside a step/.test(log.warnings.join()), place === "before a wait");
+    assert.deepEqual(await job.result(), [null, "signal_timeout"]);
+    assert.equal(/"item" outside a step/.test(refusals.join()), place === "before a wait");
   });
 }
 

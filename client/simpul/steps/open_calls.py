@@ -138,12 +138,6 @@ class OpenCalls:
         self._head_start_ends_at = min(self._head_start_ends_at, steady_s() + self._run.brief_wait_s)
         return self._head_start_ends_at
 
-    def until_none_is_open(self, pause: Activity) -> Flow[None]:
-        """Returns when the job has nothing else to await. Raises Suspended if it is suspended for another call."""
-        with self._run.steps.blocking(pause):
-            yield from self._stand_by(pause, self._is_empty, lambda: math.inf)
-        self._run.require_admitted(pause)
-
     def _stand_by(self, pause: Activity, may_continue: Callable[[], bool], ends_at: Callable[[], float]) -> Flow[None]:
         """Waits for a condition, without a request. Until `ends_at`, it also waits for the other branches' work."""
         if pause.task is not None:
@@ -159,9 +153,6 @@ class OpenCalls:
         if self._outcomes or (self._pauses[:1] or self._step_pauses[:1]) != [pause]:
             return False
         return not self._late_steps or self._first_wait() is not None
-
-    def _is_empty(self) -> bool:
-        return not (self._pauses or self._step_pauses or self._late_steps)
 
     def _first_wait(self) -> str | None:
         return self._backlog.first_wait(self._sleeps_and_waits(), next(iter(self._late_steps), None))

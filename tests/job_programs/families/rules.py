@@ -27,6 +27,7 @@ def check(scenario: Scenario, history: History) -> list[Violation]:
         family.cleanups_run_exactly_if_their_job_failed,
         family.deploys_fail_no_saga,
         family.jobs_fail_for_a_reason,
+        family.replays_ask_for_all_stored_steps,
         family.trial_ends,
     )
     return [Violation(rule.__name__, text) for rule in rules for text in rule()]

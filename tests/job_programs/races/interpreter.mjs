@@ -61,11 +61,6 @@ export async function interpret(body, { job, Retry, callChild, withLock, effects
     async lock({ name, body }) {
       await withLock(name, () => sequence(body));
     },
-    async poll({ name, hours }) {
-      let signal;
-      while (!signal) signal = await Promise.race([job.waitFor(name), job.sleep("tick", hours * HOUR_MS)]);
-      await this.step({ name: `${name} got ${name}` });
-    },
     async sleep({ name, hours }) {
       await job.sleep(name, hours * HOUR_MS);
       report(name);

@@ -88,11 +88,6 @@ class Interpreter:
         async with self.new_lock(name):
             await self.sequence(body)
 
-    async def poll(self, name: str, hours: int) -> None:
-        while await first_of([self.job.await_signal(name), self.job.asleep("tick", hours * HOUR_S)], cancels=True):
-            pass
-        await self.step(f"{name} got {name}")
-
     async def sleep(self, name: str, hours: int) -> None:
         await self.job.asleep(name, hours * HOUR_S)
         self.report(name)

@@ -15,15 +15,13 @@ from tests.job_programs.races.program import (
 )
 
 UNREAD = "without receiving"
-UNSTORED_SEND = "outside a step"
 BLOCKED_LOOP = "has exceeded the timeout"
-NEVER_BY_CHANCE = (UNSTORED_SEND, BLOCKED_LOOP)
+NEVER_BY_CHANCE = (BLOCKED_LOOP,)
 """No other generated program may cause these. The loser of any race may leave signals unread."""
 
 _ITEM = send("item", numbered=True, in_step=True)
 _PITFALLS: list[tuple[list[Operation], str | None]] = [
     ([receive("item", 3), _ITEM], UNREAD),
-    ([send("item", numbered=True)], UNSTORED_SEND),
     ([block("block")], BLOCKED_LOOP),
     ([hang("account", under_lock=True), lock("account", step("refund"))], None),
 ]
@@ -34,8 +32,8 @@ def with_pitfall(program: Program, seed: int) -> Program:
     operations, warning = _PITFALLS[seed % len(_PITFALLS)]
     if warning == UNREAD:
         position = len(program.body)  # in the last run
-    elif warning in (UNSTORED_SEND, None):
-        position = 0  # beside another branch, timing would decide when a request or a lock call returns
+    elif warning is None:
+        position = 0  # beside another branch, timing would decide when a lock call returns
     else:
         position = Random(f"pitfall {seed}").randint(0, len(program.body))
     return replace(program, body=[*program.body[:position], *operations, *program.body[position:]], warning=warning)

@@ -86,11 +86,6 @@ def lock(name: str, *body: Operation) -> Operation:
     return {"op": "lock", "name": name, "body": body}
 
 
-def poll(name: str, hours: int) -> Operation:
-    """Races the wait against a sleep that is always named "tick", until the wait wins."""
-    return {"op": "poll", "name": name, "hours": hours}
-
-
 def gather(*branches: list[Operation]) -> Operation:
     return {"op": "gather", "branches": branches}
 

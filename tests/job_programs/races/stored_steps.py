@@ -21,7 +21,7 @@ def _require_finished(operations: list[Operation], stored: Collection[str]) -> N
                 assert name in stored, f"{name!r} is missing in {stored}"
             case "sleep" | "child":
                 assert f"after {name}" in stored, f"the step after {name!r} is missing in {stored}"
-            case "wait" | "poll" | "hang":
+            case "wait" | "hang":
                 _only_outcome(f"{name} got ", stored)
             case "receive":
                 _only_outcome(f"{name} first got ", stored)

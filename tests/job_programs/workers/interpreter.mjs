@@ -15,6 +15,7 @@ function warn(text) {
   console.warn(text);
   if (text.includes("continues without them")) report({ job: currentJob() }, "abandoned");
   if (/has waited \d\d+ s/.test(text)) report({ job: currentJob() }, "outlived");
+  if (text.includes("never asked for")) report({ job: {} }, "unasked", { text });
 }
 
 function report({ job }, kind, fields) {

@@ -53,6 +53,8 @@ def _report_warnings(record: logging.LogRecord) -> bool:
         history.add("abandoned", receipt=current_job().message.receipt)
     if re.search(r"has waited \d\d+ s", text):
         history.add("outlived", receipt=current_job().message.receipt)
+    if "never asked for" in text:
+        history.add("unasked", text=text)
     return True
 
 

@@ -21,10 +21,10 @@ export function isInStep(): boolean {
   return currentScope()?.step !== undefined;
 }
 
-/** Notes a `Job.send` that a replay of the calling job would repeat. */
-export function noteSend(name: string): void {
+/** Rejects if the calling job is in a replay that would repeat this `Job.send`. Undefined in a step, or without a job. */
+export function checkSend(name: string): Promise<void> | undefined {
   const path = currentScope()?.path;
-  if (path?.every(({ kind }) => kind !== "step")) path.at(-1)!.unstoredSend = name;
+  return path?.every(({ kind }) => kind !== "step") ? path.at(-1)!.beforeSend?.(name) : undefined;
 }
 
 export class Scope {
@@ -50,8 +50,8 @@ export class Scope {
   release: (() => Promise<void>) | undefined;
   /** For a lock that is held or requested: asks its function to stop, and keeps the lock. */
   abortWork: ((reason: Error) => void) | undefined;
-  /** For the outermost scope: the name of a numbered signal that the run has sent outside a step. */
-  unstoredSend: string | undefined;
+  /** For the outermost scope: checks a numbered signal that the run sends outside of steps. */
+  beforeSend: ((name: string) => Promise<void> | undefined) | undefined;
   /** For the outermost scope: called when an error of code that the run has started ends the process. */
   onCrash: ((error: unknown) => void) | undefined;
   /** For the outermost scope: returns what a request of `sp.call` must wait for, if anything. */

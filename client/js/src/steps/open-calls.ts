@@ -92,16 +92,6 @@ export class OpenCalls {
     if (dueMs < Infinity) backlog.advanceTo(dueMs);
   }
 
-  /** Resolves when the job has nothing else to await. */
-  async untilNoneIsOpen(scope: Scope): Promise<void> {
-    await this.standBy(
-      scope,
-      () => this.pauses.length + this.lateSteps.length === 0,
-      () => Infinity,
-    );
-    if (this.admission.mustPark("sleep") || scope.phaseOutcome) await this.run.park(scope);
-  }
-
   /** Waits for a condition, without a request. Until `endsAt`, it also waits for the other branches' work. */
   private async standBy(scope: Scope, mayContinue: () => boolean, endsAt: () => number): Promise<void> {
     const isNeedless = () => Boolean(scope.phaseOutcome ?? this.run.owner.interruption);

@@ -33,7 +33,6 @@ export class Suspender {
     }
     if (pauses.every(awaitsOnlySignal)) this.warnOfAbandonedStep();
     this.warnOfUnacquiredLock();
-    this.warnOfUnstoredSend();
     this.run.suspend({});
     return undefined;
   }
@@ -52,16 +51,6 @@ export class Suspender {
       "unacquired lock",
       `is suspended while a branch still acquires the lock "${unacquiredLock}". That branch continues only when ` +
         "another call wakes the job. Take the lock inside a step.",
-    );
-  }
-
-  private warnOfUnstoredSend(): void {
-    const { unstoredSend } = this.run;
-    if (unstoredSend === undefined) return;
-    this.warn(
-      "unstored send",
-      `has sent "${unstoredSend}" outside a step and is now suspended, so each later run sends that signal again. ` +
-        "Call send() inside a step.",
     );
   }
 

@@ -210,7 +210,7 @@ def invalid_child(tip: Any) -> None:
 @pytest.mark.parametrize("is_caught", [False, True])
 @pytest.mark.parametrize("call", [invalid_step, invalid_for_validator, invalid_child])
 def test_result_that_was_invalid_in_its_own_run_is_an_ordinary_error_in_every_run(
-    shop: Shop, call: Any, is_caught: bool
+    shop: Shop, caplog: Log, call: Any, is_caught: bool
 ) -> None:
     def tipped_order() -> None:
         current_job().on_failure("refund", TaskCall("refund"))
@@ -225,6 +225,7 @@ def test_result_that_was_invalid_in_its_own_run_is_an_ordinary_error_in_every_ru
     for _ in range(2):
         shop.run_after(3600)
     assert effects == ["charge", "ship" if is_caught else "refund"]
+    assert "never asked for" not in caplog.text
 
 
 def test_result_that_was_invalid_in_its_own_run_fails_the_job_through_a_task_group(shop: Shop) -> None:

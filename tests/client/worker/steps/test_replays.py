@@ -3,6 +3,7 @@
 import asyncio
 import re
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from typing import Any
 
@@ -14,6 +15,7 @@ from tests.client.worker import drained
 from tests.client.worker.sample_jobs import Flaky, scan, start
 
 pytestmark = [pytest.mark.slow, pytest.mark.asyncio_internals]
+Log = pytest.LogCaptureFixture
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
 Body = Callable[[Any], Any]
 SCANS = [TaskCall("scan", [1]), TaskCall("scan", [-1])]
@@ -76,9 +78,19 @@ def run_twice(sp: SimpulFixture, first: Body, replay: Body, asp: AsyncSimpul | N
     job.result(0)
 
 
+def every_kind(job: RunningJob) -> None:
+    for call in KINDS.values():
+        with suppress(Exception):
+            call(job)
+
+
+def unasked(caplog: Log) -> list[list[str]]:
+    return [re.findall("'(.+?)'", message) for message in caplog.messages if "never asked for" in message]
+
+
 @pytest.mark.parametrize("is_async", [False, True])
 def test_every_kind_of_step_has_the_same_outcome_in_a_replay(
-    sp: SimpulFixture, asp: AsyncSimpul, is_async: bool
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, is_async: bool
 ) -> None:
     outcomes: dict[str, list[str]] = {name: [] for name in KINDS}
 
@@ -94,6 +106,73 @@ def test_every_kind_of_step_has_the_same_outcome_in_a_replay(
     body: Body = observe if is_async else lambda job: asyncio.run(observe(job))
     run_twice(sp, body, body, asp if is_async else None)
     assert {name: seen for name, seen in outcomes.items() if len(seen) < 2 or len(set(seen)) > 1} == {}
+    assert not unasked(caplog)
+
+
+def test_removed_steps_of_every_kind_are_named(sp: SimpulFixture, caplog: Log) -> None:
+    run_twice(sp, every_kind, lambda _: None)
+    assert unasked(caplog) == [list(KINDS)]
+
+
+def test_renamed_step_is_named_and_nested_steps_are_not(sp: SimpulFixture, caplog: Log) -> None:
+    def order(name: str) -> Body:
+        return lambda job: (job.step(name, int), job.step("outer", every_kind, job))
+
+    run_twice(sp, order("charge"), order("pay"))
+    assert unasked(caplog) == [["charge"]]
+
+
+def test_renamed_step_is_named_if_it_was_stored_beside_a_nested_one(
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log
+) -> None:
+    def order(name: str) -> Body:
+        return lambda job: asyncio.gather(job.astep("outer", lambda: job.astep("inner", int)), job.astep(name, int))
+
+    run_twice(sp, order("charge"), order("pay"), asp)
+    assert unasked(caplog) == [["charge"]]
+
+
+def test_branch_on_the_cause_of_a_step_failure_is_reported(sp: SimpulFixture, caplog: Log) -> None:
+    def ship(job: RunningJob) -> None:
+        try:
+            KINDS["failure"](job)
+        except StepFailed as failure:
+            job.step("other carrier" if failure.__cause__ else "refund", int)
+
+    run_twice(sp, ship, ship)
+    assert unasked(caplog) == [["other carrier"]]
+
+
+@pytest.mark.parametrize("cancels", [False, True])
+def test_race_loser_that_got_further_in_an_earlier_run_is_not_reported(
+    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, cancels: bool
+) -> None:
+    async def race(job: Any) -> None:
+        async def lose() -> None:
+            for number in range(5):
+                await job.astep(f"slow {number}", int)
+
+        winner, loser = map(asyncio.create_task, (job.astep("fast", int), lose()))
+        await winner
+        if job.attempt == 1:
+            await loser
+            raise ConnectionError
+        if cancels:
+            loser.cancel()
+
+    job = start(sp, race, asp)
+    sp.drain(retry=True)
+    assert (job.status().state, unasked(caplog)) == ("done", [])
+
+
+def test_race_loser_whose_thread_has_not_started_is_not_reported(sp: SimpulFixture, caplog: Log) -> None:
+    with ThreadPoolExecutor(1) as pool:
+
+        def in_threads(*names: str) -> Body:
+            return lambda job: [pool.submit(job.step, name, int).result() for name in names]
+
+        run_twice(sp, in_threads("a", "b"), in_threads("b"))
+    assert not unasked(caplog)
 
 
 @pytest.mark.parametrize(

@@ -25,6 +25,7 @@ from simpul import (
     StepFailed,
     current_job,
 )
+from simpul.common.exceptions.misfit_errors import is_marked_as_misfit
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
@@ -387,10 +388,11 @@ def test_value_of_a_thread_belongs_to_a_step_only_with_its_context(sp: SimpulFix
 
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*use of fork.*:DeprecationWarning")
-def test_forked_process_cannot_displace_the_values_of_its_job(sp: SimpulFixture) -> None:
+def test_emit_in_a_forked_process_is_refused(sp: SimpulFixture) -> None:
     def in_fork() -> None:
-        say("fork")
-        sp._run(current_job()._run.flush_stream())
+        with pytest.raises(RuntimeError, match="forked process") as refusal:
+            say("fork")
+        assert is_marked_as_misfit(refusal.value)
 
     @sp.task("t", keep=60)
     def talk() -> int | None:

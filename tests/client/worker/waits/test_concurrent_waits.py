@@ -10,7 +10,7 @@ from contextlib import suppress
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, current_job
+from simpul import AsyncSimpul, TaskCall, current_job
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
@@ -107,41 +107,49 @@ def test_loop_of_races_calls_the_losing_wait_again(
 
 @pytest.mark.parametrize("is_sleep_first", [True, False])
 @pytest.mark.parametrize("cancels", [True, False])
-def test_repeated_sleep_stays_pending_beside_a_wait(
-    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, cancels: bool, is_sleep_first: bool
+def test_repeated_sleep_is_refused_beside_a_wait(
+    sp: SimpulFixture, asp: AsyncSimpul, cancels: bool, is_sleep_first: bool
 ) -> None:
     async def function() -> Any:
         job, payment = current_job(), None
         while not payment:
             branches = [job.await_signal("paid"), job.asleep("tick", HOUR_S)]
             payment = await race(*(reversed(branches) if is_sleep_first else branches), cancels=cancels)
-        await job.asleep("transit", HOUR_S)
-        return await job.astep("ship", asyncio.sleep, 0, payment)
 
-    job = start(sp, asp, function)
-    pass_hour(sp)
-    job.signal("paid", 7)
-    sp.drain()
-    pass_hour(sp)
-    gc.collect()
-    (warning,) = caplog.messages
-    assert "calls its sleep 'tick' a second time" in warning
-    assert job.result(0) == 7
+    start(sp, asp, function)
+    with pytest.raises(ValueError, match="'tick' is used twice"):
+        pass_hour(sp)
 
 
-@pytest.mark.parametrize("wait", ["cancelled", "returns later"])
-def test_repeated_sleep_raises_with_nothing_else_to_await(sp: SimpulFixture, asp: AsyncSimpul, wait: str) -> None:
-    async def function() -> str:
+def test_loop_that_ignores_the_error_of_a_repeated_sleep_runs_no_further_step(
+    sp: SimpulFixture, asp: AsyncSimpul
+) -> None:
+    reminders: list[int] = []
+
+    async def function() -> None:
         job = current_job()
-        await race(job.await_signal("paid"), job.asleep("tick", 0), cancels=wait == "cancelled")
-        with pytest.raises(ValueError, match="used twice"):
-            await job.asleep("tick", 0)
-        return "raised"
+        paid = asyncio.create_task(job.await_signal("paid"))
+        for day in range(3):
+            tick = asyncio.create_task(job.asleep("tick", HOUR_S))
+            await asyncio.wait([paid, tick], return_when=asyncio.FIRST_COMPLETED)
+            await job.astep(f"remind {day}", asyncio.to_thread, reminders.append, day)
+
+    start(sp, asp, function)
+    with pytest.raises(ValueError, match="'tick' is used twice"):
+        pass_hour(sp)
+    assert reminders == [0]
+
+
+@pytest.mark.parametrize("kind", ["sleep", "step"])
+def test_repeated_name_runs_no_cleanup(sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, kind: str) -> None:
+    async def function() -> None:
+        job = current_job()
+        await job.aon_failure("refund", TaskCall("refund"))
+        for _ in range(2):
+            await (job.asleep("tick", 0) if kind == "sleep" else job.astep("tick", asyncio.sleep, 0))
 
     job = start(sp, asp, function)
-    assert job.signal("paid") == (wait == "returns later")
-    sp.drain()
-    assert job.result(0) == "raised"
+    assert (job.status().state, "does not fit the code" in caplog.text) == ("delayed", True)
 
 
 def test_uncancelled_loser_does_not_delay_the_step_around_its_race(sp: SimpulFixture, asp: AsyncSimpul) -> None:

@@ -1,10 +1,10 @@
-"""A program that loses or repeats signals keeps its behaviour, and gets a warning."""
+"""A program that loses signals gets a warning, and one that would repeat them an error."""
 
 import asyncio
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, RunningJob
+from simpul import AsyncSimpul, RunningJob, TaskCall, current_job
 from simpul.error import NoAnswer
 from simpul.queue.message import cancelled
 from simpul.testing import SimpulFixture
@@ -78,13 +78,18 @@ def test_fault_during_the_check_for_unread_signals_keeps_the_result(
     assert ("could not check for unreceived signals" in caplog.text) == (fault == "outage")
 
 
-@pytest.mark.parametrize("place", ["before a sleep", "in a step", "after the last sleep"])
-def test_send_warns_only_if_a_replay_repeats_it(sp: SimpulFixture, caplog: Log, place: str) -> None:
-    basket = sp.enqueue("baskets", "fill")
+@pytest.mark.parametrize("place", ["first", "after a step", "in a step", "after the last sleep"])
+@pytest.mark.parametrize("is_saga", [False, True])
+def test_send_is_refused_only_if_a_replay_would_repeat_it(sp: SimpulFixture, place: str, is_saga: bool) -> None:
+    basket = sp.enqueue("baskets", "fill", keep=3600)
 
     def shop(job: RunningJob) -> None:
-        basket.signal("opened")
-        if place == "before a sleep":
+        if place == "first":
+            basket.send("item")
+        if is_saga:
+            job.on_failure("refund", TaskCall("refund"))
+        job.step("open", int)
+        if place == "after a step":
             basket.send("item")
         if place == "in a step":
             job.step("add", basket.send, "item")
@@ -95,6 +100,44 @@ def test_send_warns_only_if_a_replay_repeats_it(sp: SimpulFixture, caplog: Log, 
     job = start(sp, shop)
     sp.drain()
     sp.advance(61)
+    sp.drain(retry=True)
+    refused = "delayed" if is_saga else "dead"
+    assert job.status().state == (refused if place in ("first", "after a step") else "done")
+
+    @sp.task("baskets")
+    def fill() -> None:
+        current_job().receive("item", timeout=0)
+        with pytest.raises(TimeoutError):
+            current_job().receive("item", timeout=0)
+
+    job.cancel()
     sp.drain()
+    assert basket.status().state == "done"
+
+
+def test_async_send_before_a_wait_is_refused_in_the_replay(sp: SimpulFixture, asp: AsyncSimpul) -> None:
+    basket = sp.enqueue("baskets", "fill")
+
+    async def shop(job: RunningJob) -> None:
+        await asp.job("baskets", basket.id).send("item")
+        await job.await_signal("reply")
+
+    job = start(sp, shop, asp)
+    sp.drain()
+    job.signal("reply")
+    sp.drain(retry=True)
+    assert "'item' outside a step" in (job.status().error or "")
+
+
+def test_retry_of_a_job_without_a_wait_sends_again(sp: SimpulFixture) -> None:
+    basket = sp.enqueue("baskets", "fill")
+
+    def shop(job: RunningJob) -> None:
+        basket.send("item")
+        job.step("pay", int)
+        if job.attempt == 1:
+            raise ConnectionError
+
+    job = start(sp, shop)
+    sp.drain(retry=True)
     assert job.status().state == "done"
-    assert ("sent 'item' outside a step" in caplog.text) == (place == "before a sleep")

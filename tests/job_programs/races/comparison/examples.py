@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from tests.job_programs.races.program import Program, child, gather, lock, poll, race, retry, sleep, step, wait
+from tests.job_programs.races.program import Program, child, gather, lock, race, retry, sleep, step, wait
 
 
 class Example(NamedTuple):
@@ -46,7 +46,6 @@ EXAMPLES = {
         {"ship": 4},
         end="waiting",
     ),
-    "repeated sleep beside a wait": Example(Program([poll("paid", 1)], {"paid": 5}), {"paid got paid": 5}),
     "repeated sleep alone": Example(Program([sleep("tick", 1), sleep("tick", 1)], {}), {"after tick": 1}, end="failed"),
     "timeouts beside a wait": Example(
         Program([_ESCALATION], {}),
