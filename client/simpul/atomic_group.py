@@ -22,6 +22,7 @@ from simpul.api_types import (
 from simpul.common.arguments.argument_names import explains_arguments
 from simpul.common.arguments.require_list import require_list
 from simpul.common.payload import encode, encode_whole
+from simpul.common.payload.zone_notes import zone_notes
 from simpul.common.seconds import Seconds, to_ms
 from simpul.lock.hold import Hold
 from simpul.queue.message import Delivered, Source
@@ -98,6 +99,7 @@ class Group:
             PutValue(
                 key=key,
                 value=msgspec.Raw(encode_whole(value)),
+                notes=zone_notes(value) or msgspec.UNSET,
                 ttl_ms=None if ttl is None else to_ms(ttl),
                 if_version=if_version,
                 tags=require_list("tags", tags) or None,

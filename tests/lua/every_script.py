@@ -80,6 +80,12 @@ MUTATIONS: dict[str, Once] = {
         "k", b"new", 60_000, stale_ms=1_000, tags=("t",), request_id=rid
     ),
     "cache.put_many": lambda run, rid: run._put_many({"k": (b"new", 0, ""), "k2": (b"2", 9_000, "")}, rid),
+    "cache.put_many_with_notes": lambda run, rid: run.call(
+        "cache.put_many_with_notes",
+        "k",
+        items=[{"value": b"new", "ttl_ms": 0, "if_version": "", "notes": b"{}"}],
+        request_id=rid,
+    ),
     "cache.put_combined": lambda run, rid: run.put_combined(("k", b"new", 0), ("k2", b"2", 9_000), request_id=rid),
     "cache.increment": lambda run, rid: run.call(
         "cache.increment", "counted", by=1, ttl_ms=0, name="counted", request_id=rid

@@ -65,6 +65,8 @@ class PutValue(msgspec.Struct, tag_field="op", tag="cache.put", forbid_unknown_f
     """Stores only if the key has this version. 0: only if the key does not exist."""
     tags: Tags | UnsetType | None = UNSET
     """Tags of this value. An invalidation by any of them removes it."""
+    notes: msgspec.Raw | UnsetType = UNSET
+    """Notes of `value`, as `notes` in /cache/put."""
 
 
 class IncrementValue(msgspec.Struct, tag_field="op", tag="cache.increment", forbid_unknown_fields=True):

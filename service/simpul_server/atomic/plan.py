@@ -17,6 +17,7 @@ from simpul_server.atomic.fields import (
     PublishMessage,
     PutValue,
 )
+from simpul_server.cache.notes import checked_notes
 from simpul_server.error_registry import FieldInvalid, PayloadTooLarge, TagNotShared
 from simpul_server.keys import Keys, Partition, hash_part
 from simpul_server.limits import ATOMIC_BYTES_MAX
@@ -84,7 +85,7 @@ class Plan:
         if isinstance(operation, PutValue):
             return self._put(at, number, operation)
         if isinstance(operation, IncrementValue):
-            return self._value(at, number, operation, operation.by), b""
+            return f"increment {self._value(at, number, operation, operation.by)}", b""
         return self._invalidate(at, number, operation)
 
     def _check(self, at: str, number: int, operation: CheckLock) -> Packed:
@@ -120,18 +121,21 @@ class Plan:
 
     def _put(self, at: str, number: int, operation: PutValue) -> Packed:
         if_version = "" if operation.if_version is None else operation.if_version
-        return self._value(at, number, operation, if_version), check_payload(f"{at}.value", operation.value)
+        text = self._value(at, number, operation, if_version)
+        value = check_payload(f"{at}.value", operation.value)
+        if notes := checked_notes(f"{at}.", operation.notes, value):
+            return f"noted {text}", b"%d %s%s" % (len(notes), notes, value)
+        return f"put {text}", value
 
     def _value(self, at: str, number: int, operation: PutValue | IncrementValue, given: int | str) -> str:
-        """The text of an operation on a value. `given` is what it has besides key, lifetime and tags."""
+        """The text of an operation on a value, after its action. `given` is its version or its summand."""
         key = self._cache_key(at, number, operation.key)
         of = self._keys.partition_of(key)
         tags = operation.tags if isinstance(operation.tags, list) else []
         named = (of.tag + encode_name(f"{at}.tags[{place}]", tag) for place, tag in enumerate(tags))
         tag_keys = tuple(dict.fromkeys(named))
         part = self._part((of.cache + key, of.names, *tag_keys))
-        act = "put" if isinstance(operation, PutValue) else "increment"
-        return f"{act} {part} {operation.ttl_ms or _NO_TTL_MS} {given} {len(tag_keys)} {operation.key}"
+        return f"{part} {operation.ttl_ms or _NO_TTL_MS} {given} {len(tag_keys)} {operation.key}"
 
     def _invalidate(self, at: str, number: int, operation: InvalidateKey) -> Packed:
         key = self._cache_key(at, number, operation.key)

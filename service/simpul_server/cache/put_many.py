@@ -1,7 +1,6 @@
 """Store several values."""
 
 from collections.abc import Awaitable
-from itertools import chain
 from typing import Annotated, Any, ClassVar, NamedTuple
 
 import msgspec
@@ -16,6 +15,7 @@ from simpul_server.api.scope import Need, NeedOfEach
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.evictable_writes import Skipped, stored_size, write_or_skip
 from simpul_server.cache.fields import FOR_EVER_MS, Lifetime, Version
+from simpul_server.cache.notes import checked_notes
 from simpul_server.error_registry import FieldInvalid, PayloadTooLarge, RequestIdReused, StoreNearlyFull
 from simpul_server.keys import Partition
 from simpul_server.limits import MPUT_MAX
@@ -26,6 +26,7 @@ from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
 PUT_MANY = Script("cache.put_many", needs_memory=True, priority=CallPriority.BULK)
+PUT_MANY_WITH_NOTES = Script("cache.put_many_with_notes", needs_memory=True, priority=CallPriority.BULK)
 
 
 class PutItem(msgspec.Struct, forbid_unknown_fields=True):
@@ -37,6 +38,8 @@ class PutItem(msgspec.Struct, forbid_unknown_fields=True):
     value: msgspec.Raw
     ttl_ms: Lifetime | None = None
     if_version: Version | None = None
+    notes: msgspec.Raw | UnsetType = UNSET
+    """Notes of `value`, as `notes` in /cache/put."""
 
 
 class PutManyRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -76,6 +79,7 @@ class _Item(NamedTuple):
     value: bytes
     ttl_ms: int
     if_version: int | bytes
+    notes: bytes
 
 
 _VERSION = 68_719_476_737
@@ -105,20 +109,24 @@ async def put_many(caches: CacheContext, request: PutManyRequest) -> PutManyDone
     """
     by_partition = await _checked(caches, request)
     is_evictable = request.evictable is True
+    # All partitions get the same script, so that nothing is stored if the active scripts lack it.
+    has_notes = any(item.notes is not UNSET for item in request.items)
+    put_script = PUT_MANY_WITH_NOTES if has_notes else PUT_MANY
     # The fingerprints in stored outcomes ignore `evictable`.
     identity = identity_of("cache.mput", msgspec.structs.replace(request, evictable=UNSET), request.request_id)
 
     async def store(partition: Partition, items: list[_Item]) -> Reply:
         def call(script: Script, *, sends_values: bool = True, **flags: int) -> Awaitable[Reply]:
             keys = [item.entry_key for item in items]
-            rows = ((item.value if sends_values else b"", item.ttl_ms, item.if_version) for item in items)
-            return caches.scripts.call(script, partition, identity, keys=keys, items=[*chain(*rows)], **flags)
+            sent = items if sends_values else [item._replace(value=b"", notes=b"") for item in items]
+            arguments = _arguments(sent, has_notes=has_notes)
+            return caches.scripts.call(script, partition, identity, keys=keys, items=arguments, **flags)
 
         if is_evictable:
-            size_bytes = sum(stored_size(item.entry_key, item.value) for item in items)
-            reply = await write_or_skip(caches, PUT_MANY, partition, size_bytes, call)
+            size_bytes = sum(stored_size(item.entry_key, item.value) + len(item.notes) for item in items)
+            reply = await write_or_skip(caches, put_script, partition, size_bytes, call)
         else:
-            reply = await call(PUT_MANY)
+            reply = await call(put_script)
         if not reply.is_ok:
             raise RequestIdReused(request_id=request.request_id)
         return reply
@@ -135,6 +143,13 @@ async def put_many(caches: CacheContext, request: PutManyRequest) -> PutManyDone
     return PutManyDone(all(result.ok for result in results), results)
 
 
+def _arguments(items: list[_Item], *, has_notes: bool) -> list[int | bytes]:
+    """The repeated arguments of the script."""
+    if has_notes:
+        return [part for item in items for part in (item.value, item.ttl_ms, item.if_version, item.notes)]
+    return [part for item in items for part in (item.value, item.ttl_ms, item.if_version)]
+
+
 async def _checked(caches: CacheContext, request: PutManyRequest) -> dict[Partition, list[_Item]]:
     by_partition: dict[Partition, list[_Item]] = {}
     seen: set[bytes] = set()
@@ -145,12 +160,13 @@ async def _checked(caches: CacheContext, request: PutManyRequest) -> dict[Partit
             raise FieldInvalid(field=f"items[{position}].key", reason="is a duplicate")
         seen.add(key)
         value = check_payload(f"items[{position}].value", item.value)
+        notes = b"" if item.notes is UNSET else checked_notes(f"items[{position}].", item.notes, value)
         if request.evictable is True and item.ttl_ms is None:
             raise FieldInvalid(
                 field="evictable", reason=f"needs a ttl_ms for each value, and items[{position}] has none"
             )
         partition = caches.keys.partition_of(key)
-        arguments = (value, item.ttl_ms or FOR_EVER_MS, b"" if item.if_version is None else item.if_version)
+        arguments = (value, item.ttl_ms or FOR_EVER_MS, b"" if item.if_version is None else item.if_version, notes)
         by_partition.setdefault(partition, []).append(_Item(position, partition.cache + key, *arguments))
         if turn.is_over:
             await turn.yield_to_loop()

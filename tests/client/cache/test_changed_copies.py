@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 import pydantic
 import pytest
 from simpul import Simpul
+from simpul.cache import cache_calls
 
 from tests.client.either_client import done, for_client
 
@@ -129,13 +130,21 @@ ZONED = {
 
 
 @pytest.mark.parametrize(("value", "kind"), ZONED.values(), ids=ZONED)
-async def test_put_and_put_many_keep_time_zones_for_a_read_with_a_type(client, name, value, kind):
-    single, zoned, plain = name(), name(), name()
+async def test_every_put_keeps_time_zones_for_a_read_with_a_type(client, sp, name, value, kind):
+    single, zoned, plain, grouped = name(), name(), name(), name()
     await done(client.put(single, value))
     await done(client.put_many({zoned: value, plain: 1}))
-    copies = await done(client.get_many([single, zoned], type=kind, strong=True))
-    assert [repr(copy) for copy in copies.values()] == [repr(value)] * 2
+    with sp.atomic() as group:
+        group.put(grouped, value, tags=[grouped])
+    copies = await done(client.get_many([single, zoned, grouped], type=kind, strong=True))
+    assert [repr(copy) for copy in copies.values()] == [repr(value)] * 3
     assert await done(client.get(plain, strong=True)) == 1
+
+
+def test_put_many_sends_values_with_and_without_time_zones_in_one_request_and_in_order():
+    values = {f"k{number}": MEETING.at if number % 2 else number for number in range(200)}
+    [request] = cache_calls.put_many(values, None)
+    assert [item.key for item in request.items] == list(values)
 
 
 async def test_concurrent_puts_keep_time_zones(asp, name):

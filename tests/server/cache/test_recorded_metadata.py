@@ -32,10 +32,32 @@ async def test_every_read_returns_the_maker_and_the_notes(direct_node):
     assert (await direct_node.ask("/cache/wait", keys=["k"]))["changed"][0]["notes"] == metadata["notes"]
 
 
+@pytest.mark.parametrize("evictable", [False, True])
+async def test_each_value_of_an_mput_keeps_its_own_notes(direct_node, evictable):
+    notes = {"{p}rome": {"zone": "Europe/Rome"}, "{p}null": None, "{p}last": [1], "other partition": "é"}
+    items = [{"key": "{p}plain", "value": 0, "ttl_ms": 60_000}]
+    items += [{"key": key, "value": key, "ttl_ms": 60_000, "notes": given} for key, given in notes.items()]
+    await direct_node.ask("/cache/mput", items=items, evictable=evictable)
+    read = await direct_node.ask("/cache/mget", keys=[item["key"] for item in items], consistency="strong")
+    stored = [(entry["value"], entry.get("notes")) for entry in read["entries"]]
+    assert stored == [(0, None), *notes.items()]
+
+
+async def test_mput_with_notes_checks_versions_and_is_repeated_with_its_request_id(direct_node):
+    version = (await direct_node.ask("/cache/put", key="{p}old", value=0))["version"]
+    items = [{"key": key, "value": 1, "if_version": 0, "notes": 2} for key in ("{p}old", "{p}new")]
+    first = await direct_node.ask("/cache/mput", items=items, request_id="r")
+    assert first["results"] == [{"ok": False, "version": version}, {"ok": True, "version": version + 1}]
+    assert await direct_node.ask("/cache/mput", items=items, request_id="r") == first
+
+
 async def test_notes_share_the_limit_of_their_value(direct_node):
     half = "x" * (PAYLOAD_BYTES_MAX // 2)
+    item = {"key": "k", "value": half, "notes": half}
     with pytest.raises(PayloadTooLarge):
-        await direct_node.ask("/cache/put", key="k", value=half, notes=half)
+        await direct_node.ask("/cache/put", **item)
+    with pytest.raises(PayloadTooLarge):
+        await direct_node.ask("/cache/mput", items=[item])
 
 
 @pytest.mark.parametrize("field", ["maker", "notes"])

@@ -17,6 +17,7 @@ from tests.harness.support import PATIENT, ROOT, NodeProcess, RedisServer, runni
 pytestmark = pytest.mark.slow
 
 NEW_SCRIPTS: set[str] = {
+    "cache.put_many_with_notes",
     "cache.refund_rate_limit",
     "cache.removal_outcome",
     "queue.configure_keys",
