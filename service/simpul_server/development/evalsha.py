@@ -153,11 +153,10 @@ def invocation(
     known = _known_values(keys, config, standing, bool(places[0].request_id))
     if group is not None:
         args = _args(script, given, known, 0) + tuple(map(_bytes, group.args))
-        return Invocation(script, (*_keys(script, places[:1], [])[:-1], *group.keys), args, partition)
-    job_places = [
-        place._replace(name=b"%b\0%b" % (place.name, _bytes(id_))) for place in places for id_ in given.get("id", ())
-    ]
-    call_keys = _keys(script, places, job_places)
+        return Invocation(script, (*_keys(script, places[:1], {})[:-1], *group.keys), args, partition)
+    if "tag" in given:
+        known["name"] = given["key"][0]  # a tag's index lists the key by its name
+    call_keys = _keys(script, places, given)
     args = _args(script, given, known, _item_count(script, given, places))
     return Invocation(script, call_keys, args, partition)
 
@@ -200,6 +199,8 @@ def usage(script: LuaScript) -> str:
         is_required = any(argument.name == "calls" for argument in script.args)
         shown = f"{field}=…" if is_required else f"[{field}=]"
         lines.append(f"  {shown:<28} {_OF_RATE_LIMIT[field]}")
+    if _takes_tags(script):
+        lines.append(f"  {'[tag=]':<28} a tag of the value; repeat it for each")
     if _takes_receipt(script):
         lines.append(f"  {'receipt=…':<28} stands for {', '.join(_RECEIPT_PARTS)}")
     if _has_outcome(script):
@@ -222,6 +223,9 @@ def _parse(script: LuaScript, words: Iterable[str]) -> dict[str, list[str]]:
         repeating.update(_OF_MESSAGE)
     if "calls" in arguments:
         repeating.update(_OF_RATE_LIMIT)
+    if _takes_tags(script):
+        accepted.add("tag")
+        repeating.add("tag")
     given: dict[str, list[str]] = {}
     for word in words:
         field, equals, value = word.partition("=")
@@ -309,7 +313,7 @@ def _places_of_counts(places: list[Place], windows_ms: list[str]) -> list[Place]
     return counts + places[len(counts) :]
 
 
-def _keys(script: LuaScript, places: list[Place], job_places: list[Place]) -> tuple[bytes, ...]:
+def _keys(script: LuaScript, places: list[Place], given: Mapping[str, list[str]]) -> tuple[bytes, ...]:
     def key(word: str, place: Place) -> bytes:
         form = key_form(word)
         if form is None:
@@ -321,7 +325,10 @@ def _keys(script: LuaScript, places: list[Place], job_places: list[Place]) -> tu
     built = [key(arg.name, places[0]) for arg in script.keys if not arg.repeats and arg.name != left_out]
     repeated = [arg.name for arg in script.keys if arg.repeats]
     if repeated == ["job_stream"]:
-        item_places = job_places
+        ids = [_bytes(id_) for id_ in given.get("id", ())]
+        item_places = [place._replace(name=b"%b\0%b" % (place.name, id_)) for place in places for id_ in ids]
+    elif _takes_tags(script):
+        item_places = [places[0]._replace(name=_bytes(tag)) for tag in given.get("tag", ())]
     elif repeated and repeated[0].startswith(OF_OTHERS):
         item_places = places[1:]
     else:
@@ -352,7 +359,11 @@ def _known_values(keys: Keys, config: Config, standing: Standing, has_request_id
 
 
 def _has_several_places(script: LuaScript) -> bool:
-    return script.keys[-1].repeats and script.keys[-1].name != "outcome"
+    return script.keys[-1].repeats and script.keys[-1].name not in ("outcome", "tag")
+
+
+def _takes_tags(script: LuaScript) -> bool:
+    return script.keys[-1].repeats and script.keys[-1].name == "tag"
 
 
 def _item_count(script: LuaScript, given: Mapping[str, list[str]], places: list[Place]) -> int:

@@ -78,6 +78,7 @@ def test_every_script_has_a_line_with_as_many_keys_and_arguments_as_its_header()
         last = script.keys[-1]
         keys = sum(not key.name.startswith(OF_OTHERS) for key in script.keys)
         keys -= last.is_optional and last.name == "shared"
+        keys -= last.repeats and last.name == "tag"  # none is given
         keys += last.name == "job_stream" and script.writes  # the eviction index follows the streams
         assert int(words[5]) == keys, name
         assert len(words) == 6 + keys + len(script.args), name
