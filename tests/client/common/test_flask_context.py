@@ -1,21 +1,20 @@
-"""A worker warns if its jobs share a Flask application context."""
+"""Jobs do not share the Flask application context in which their workers were started."""
 
 from collections.abc import Callable
-from contextlib import nullcontext
+from contextlib import AbstractContextManager, nullcontext
 
 import pytest
-from flask import Flask
+from flask import Flask, g, has_app_context
 from flask_sqlalchemy import SQLAlchemy
-from simpul import AsyncSimpul, Simpul
+from simpul import AsyncSimpul, RunningJob, Simpul
+from simpul.testing.isolation import isolated
 
 from tests.harness.support import DEADLINE_S
 
-WARNING = "Jobs share the Flask application context"
 
-
-@pytest.mark.parametrize(("hook", "is_shared"), [(None, True), ("unrelated", True), ("app_context", False)])
-def test_worker_warns_once_if_jobs_share_the_session_of_a_pushed_context(
-    sp: Simpul, name: Callable[[], str], caplog: pytest.LogCaptureFixture, hook: str | None, is_shared: bool
+@pytest.mark.parametrize("hook", [None, "unrelated", "app_context"])
+def test_each_job_in_a_pushed_context_has_its_own_session(
+    sp: Simpul, name: Callable[[], str], hook: str | None
 ) -> None:
     app, sessions = Flask(__name__), set()
     app.config["SQLALCHEMY_DATABASE_URI"] = "sqlite://"
@@ -30,18 +29,37 @@ def test_worker_warns_once_if_jobs_share_the_session_of_a_pushed_context(
     with app.app_context(), sp.running_workers():
         for job in [use_session.enqueue() for _ in range(3)]:
             job.result(wait=DEADLINE_S)
-    assert (len(sessions), caplog.text.count(WARNING)) == ((1, 1) if is_shared else (3, 0))
+    assert len(sessions) == 3
 
 
 @pytest.mark.parametrize("is_pushed", [True, False])
-async def test_async_worker_warns_only_inside_a_context(
-    asp: AsyncSimpul, name: Callable[[], str], caplog: pytest.LogCaptureFixture, is_pushed: bool
+async def test_async_job_sees_only_what_its_own_hook_has_put_in_g(
+    asp: AsyncSimpul, name: Callable[[], str], is_pushed: bool
 ) -> None:
+    @asp.around_job
+    def set_tenant(job: RunningJob) -> AbstractContextManager[None]:
+        if has_app_context():
+            g.setdefault("tenant", job.id)
+        return nullcontext()
+
     @asp.task(name(), keep=3600)
-    async def idle() -> None: ...
+    async def tenant() -> str | None:
+        return g.tenant if has_app_context() else None
 
     with Flask(__name__).app_context() if is_pushed else nullcontext():
         async with asp.running_workers():
-            for job in [await idle.enqueue() for _ in range(2)]:
-                await job.result(wait=DEADLINE_S)
-    assert (WARNING in caplog.text) == is_pushed
+            for job in [await tenant.enqueue() for _ in range(2)]:
+                assert await job.result(wait=DEADLINE_S) == (job.id if is_pushed else None)
+
+
+def test_drain_runs_a_job_in_the_context_of_the_test(urls: list[str], name: Callable[[], str]) -> None:
+    with isolated(urls[0]) as simpul, Simpul(urls) as sp, Flask(__name__).app_context():
+
+        @sp.task(name())
+        def mark() -> None:
+            g.has_run = True
+
+        mark.enqueue()
+        simpul.drain()
+        sp._workers.clear()
+        assert g.has_run
