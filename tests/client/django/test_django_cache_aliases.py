@@ -1,9 +1,10 @@
-"""Caches that Redis kept apart by the number of a database are pointed to KEY_PREFIX."""
+"""Caches that Redis kept apart by the number of a database, and that now have one KEY_PREFIX."""
 
 from collections.abc import Callable
 from typing import Any
 
 import pytest
+from django.core.cache import CacheHandler
 from django.core.exceptions import ImproperlyConfigured
 from simpul import SimpulError
 from simpul.django.cache import SimpulCache
@@ -16,31 +17,24 @@ class CustomCache(SimpulCache):
 
 
 @pytest.mark.parametrize(
-    ("difference", "warnings"),
-    [
-        ({}, 1),
-        ({"VERSION": 2, "OPTIONS": {"timeout": 99}}, 1),
-        ({"BACKEND": f"{__name__}.CustomCache"}, 1),
-        ({"KEY_PREFIX": "sessions"}, 0),
-        ({"LOCATION": "localhost:1"}, 0),
-        ({"BACKEND": "django.core.cache.backends.locmem.LocMemCache"}, 0),
-        ({"BACKEND": "not_installed.Cache"}, 0),
-        ({"LOCATION": "redis://localhost"}, 0),
-    ],
+    "difference", [{}, {"VERSION": 2}, {"BACKEND": f"{__name__}.CustomCache"}, {"KEY_PREFIX": "sessions"}]
 )
-def test_clear_warns_once_if_it_reaches_another_alias(
-    urls: list[str],
-    name: Callable[[], str],
-    caplog: pytest.LogCaptureFixture,
-    difference: dict[str, Any],
-    warnings: int,
+def test_clear_keeps_the_sessions_of_another_alias(
+    urls: list[str], name: Callable[[], str], monkeypatch: pytest.MonkeyPatch, difference: dict[str, Any]
 ) -> None:
     own = {"BACKEND": "simpul.django.cache.SimpulCache", "LOCATION": urls, "KEY_PREFIX": name()}
-    alias, other = name(), own | {"LOCATION": urls[-1].removeprefix("http://")} | difference
-    with django_settings(CACHES={"default": own, alias: other}):
-        for _ in range(2):
-            SimpulCache(urls, own).clear()
-    assert sum("KEY_PREFIX" in message and alias in message for message in caplog.messages) == warnings
+    aliases = {"default": own, "sessions": own | difference}
+    engine, session = "django.contrib.sessions.backends.cache", "django.contrib.sessions.cache" + "a" * 32
+    with django_settings(CACHES=aliases, SESSION_ENGINE=engine, SESSION_CACHE_ALIAS="sessions"):
+        caches = CacheHandler()
+        monkeypatch.setattr("django.core.cache.caches", caches)
+        caches["sessions"].set(session, "ada")
+        values = {"page": 1, "é" * 220: 2}
+        caches["default"].set_many(values)
+        caches["default"].clear()
+        assert (caches["default"].get_many(values), caches["sessions"].get(session)) == ({}, "ada")
+        caches["sessions"].clear()
+        assert caches["sessions"].get(session) is None
 
 
 def test_errors_for_a_database_number_in_location_name_key_prefix(urls: list[str]) -> None:
