@@ -35,6 +35,11 @@ class Router:
         _bind_outbox(session, mapper, self._engine)
         return session.connection(bind_arguments={"mapper": mapper})
 
+    def bind_of(self, session: Session) -> Engine | Connection:
+        mapper = self.mapper
+        _bind_outbox(session, mapper, self._engine)
+        return session.get_bind(mapper)
+
     def _new_mapper(self) -> Mapper[Any]:
         return registry().map_imperatively(type("OutboxRecord", (PendingRow,), {}), self._table)
 

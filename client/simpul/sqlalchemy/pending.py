@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import logging
 import secrets
 from collections.abc import Callable
 from typing import NamedTuple
@@ -10,9 +9,13 @@ from typing import NamedTuple
 from sqlalchemy import Connection, event, inspect
 from sqlalchemy.orm import Session, SessionTransaction, UOWTransaction, make_transient_to_detached
 
+from simpul.common.exceptions.misfit_errors import as_misfit
 from simpul.outbox.rows import Row, grouped
 
-_log = logging.getLogger("simpul")
+_TOO_LATE = (
+    "Job {!r} of {!r} was not enqueued, because the session's transaction has failed or is prepared, and cannot commit "
+    "it. Call outbox.enqueue earlier, or after session.rollback() has returned."
+)
 
 
 class Destination(NamedTuple):
@@ -39,17 +42,21 @@ class PendingRow:
         self.nonce = row.nonce
 
     def add_to(self, session: Session) -> None:
-        if not session.is_active:
-            _log.warning(
-                "Job %r of %r was enqueued after the end of its transaction, as in an after_commit listener, and is "
-                "not committed with it. Call outbox.enqueue before the commit, such as in a before_commit listener.",
-                self.row.id,
-                self.row.topic,
-            )
+        if not session.is_active and not _has_committed(session.get_nested_transaction()):
+            raise as_misfit(RuntimeError(_TOO_LATE.format(self.id, self.topic)))
         if session.is_active and session._flushing:  # SQLAlchemy's manual uses this attribute for `get_bind`
             self.insert(session, [self.row])
         else:
             session.add(self)
+
+
+def is_after_commit(session: Session) -> bool:
+    """Whether the session's outermost transaction has committed, and is calling its `after_commit` listeners."""
+    return _has_committed(session.get_transaction())
+
+
+def _has_committed(transaction: SessionTransaction | None) -> bool:
+    return transaction is not None and transaction._state.name == "COMMITTED"
 
 
 @event.listens_for(Session, "before_flush", insert=True)  # a session's own listeners run after those of its class
@@ -103,6 +110,20 @@ class InsertedRows:
         self._has_committed = False
         for destination, rows in committed.items():
             self._on_commit(destination, rows)
+
+
+class LateRows:
+    """Calls `commit` with the rows of `after_commit` listeners, once the session has returned its connection."""
+
+    def __init__(self, session: Session, commit: Callable[[Session, list[Row]], None]) -> None:
+        self.pending: list[Row] = []
+        self._commit = commit
+        event.listen(session, "after_transaction_end", self._on_end)
+
+    def _on_end(self, session: Session, _transaction: SessionTransaction) -> None:
+        rows, self.pending = self.pending, []
+        if rows:
+            self._commit(session, rows)
 
 
 class AsyncConnectionRows:

@@ -84,7 +84,7 @@ def test_transactions_relay_and_settings(project: Path, url: str) -> None:
 
 
 def test_tasks_without_the_outbox_are_enqueued_on_commit(project: Path, url: str) -> None:
-    assert "Ran 16 tests" in manage(project, "test", "probe.commit_tests", SIMPUL_URL=url, SIMPUL_TEST_URL=url)
+    assert "Ran 21 tests" in manage(project, "test", "probe.commit_tests", SIMPUL_URL=url, SIMPUL_TEST_URL=url)
 
 
 @pytest.mark.slow

@@ -12,13 +12,14 @@ from typing import Any
 import pytest
 from alembic.autogenerate import compare_metadata, produce_migrations, render_python_code
 from alembic.migration import MigrationContext
-from simpul import AsyncJob, AsyncSimpul, MessageUnknown, Simpul, TaskCall
+from simpul import AsyncJob, AsyncSimpul, IdTaken, MessageUnknown, Simpul, TaskCall
 from simpul.outbox import relay
 from simpul.outbox.relay import Sweeper
 from simpul.sqlalchemy import Outbox
 from simpul.sqlalchemy.store import SqlStore
 from simpul.testing.isolation import isolated
 from sqlalchemy import URL, Engine, MetaData, NullPool, StaticPool, create_engine, event, func, select
+from sqlalchemy.exc import OperationalError
 from sqlalchemy.ext.asyncio import (
     AsyncEngine,
     AsyncSession,
@@ -284,18 +285,73 @@ def test_wrong_arguments_are_named(sp: Simpul, caplog: pytest.LogCaptureFixture)
 @pytest.mark.parametrize(
     "when", ["before_flush", "after_flush", "after_flush_postexec", "before_commit", "after_commit"]
 )
-def test_job_of_a_listener_commits_or_is_warned_of(
-    sp: Simpul, name: Callable[[], str], engine: Engine, caplog: pytest.LogCaptureFixture, when: str
+def test_job_of_a_listener_is_published_by_the_commit(
+    sp: Simpul, name: Callable[[], str], engine: Engine, when: str
 ) -> None:
-    outbox, topic, is_late = create_outbox(sp, engine, engine), sp.topic(name()), when == "after_commit"
+    outbox, topic = create_outbox(sp, engine, engine), sp.topic(name())
     Base.metadata.create_all(engine)
-    with Session(engine) as session:
+    with Session(engine) as session, session.begin():
         event.listen(session, when, lambda *_: outbox.enqueue(session, TaskCall("mail"), topic=topic.name), once=True)
         session.add(Order())
-        session.commit()
-        assert (topic.status().ready, caplog.text.count("before_commit")) == ((0, 1) if is_late else (1, 0))
-        session.commit()
-    assert topic.status().ready == 1
+    assert (topic.status().ready, count_rows(outbox, engine)) == (1, 1)
+
+
+@on_sqlite
+async def test_job_of_an_async_after_commit_listener_needs_no_second_connection(
+    asp: AsyncSimpul, name: Callable[[], str], engine: Engine
+) -> None:
+    single = create_async_engine(engine.url.set(drivername="sqlite+aiosqlite"), pool_size=1, max_overflow=0)
+    outbox, topic = create_outbox(asp, single, engine), asp.topic(name())
+    async with AsyncSession(single) as session:
+        event.listen(
+            session.sync_session, "after_commit", lambda own: outbox.enqueue(own, TaskCall("mail"), topic=topic.name)
+        )
+        for _ in range(2):
+            await session.execute(select(1))
+            await session.commit()
+    await single.dispose()
+    assert (await topic.status()).ready == 2
+
+
+@on_sqlite
+def test_job_after_the_release_of_a_savepoint_belongs_to_the_outer_transaction(
+    sp: Simpul, name: Callable[[], str], engine: Engine
+) -> None:
+    outbox, topic = create_outbox(sp, engine, engine), sp.topic(name())
+    with Session(engine) as session:
+        event.listen(session, "after_commit", lambda _: outbox.enqueue(session, TaskCall("mail"), topic=topic.name))
+        session.begin_nested().commit()
+        session.rollback()
+    assert (topic.status().ready, count_rows(outbox, engine)) == (0, 0)
+
+
+@on_sqlite
+def test_enqueue_in_a_failed_transaction_is_refused(sp: Simpul, name: Callable[[], str], engine: Engine) -> None:
+    outbox = create_outbox(sp, engine, engine)
+    with Session(engine) as session:
+        session.add(Order())
+        with pytest.raises(OperationalError, match="no such table"):
+            session.flush()
+        with pytest.raises(RuntimeError, match="cannot commit"):
+            outbox.enqueue(session, TaskCall("alert"), topic=name())
+
+
+@on_sqlite
+def test_enqueue_under_the_id_of_the_calling_job_is_refused(
+    sp: Simpul, name: Callable[[], str], engine: Engine
+) -> None:
+    outbox = create_outbox(sp, engine, engine)
+
+    @sp.task(name(), keep=3600)
+    def poll() -> int:
+        with Session(engine) as session:
+            outbox.enqueue(session, poll.options(id="next").call())
+            with pytest.raises(IdTaken, match="the job that makes this call"):
+                outbox.enqueue(session, poll.options(id="poll").call())
+            return len(session.new)
+
+    with sp.running_workers():
+        assert poll.options(id="poll").enqueue().result(wait=DEADLINE_S) == 1
 
 
 @pytest.mark.slow

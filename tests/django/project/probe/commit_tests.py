@@ -47,6 +47,32 @@ class Rules(SimpulMixin):
             transaction.savepoint_rollback(transaction.savepoint())
         self.assertEqual(self.ran(), ["before", "after"])
 
+    def test_rollback_after_clean_savepoints_keeps_an_earlier_task(self):
+        with transaction.atomic():
+            transaction.savepoint_commit(transaction.savepoint())
+            tasks.note.enqueue("before")
+            transaction.clean_savepoints()
+            with transaction.atomic():
+                tasks.note.enqueue("rolled back")
+                transaction.set_rollback(True)
+        self.assertEqual(self.ran(), ["before"])
+
+    def test_rollback_to_a_savepoint_from_before_clean_savepoints_drops_its_task(self):
+        with transaction.atomic():
+            for _ in range(3):
+                manual = transaction.savepoint()
+            transaction.clean_savepoints()
+            tasks.note.enqueue("manual")
+            transaction.savepoint_rollback(manual)
+            transaction.clean_savepoints()
+            with transaction.atomic():
+                transaction.clean_savepoints()
+                tasks.note.enqueue("atomic")
+                with transaction.atomic():
+                    pass
+                transaction.set_rollback(True)
+        self.assertEqual(self.ran(), [])
+
     def test_task_waits_for_the_transactions_of_all_databases(self):
         for is_rolled_back in (False, True):
             with transaction.atomic("other"):
@@ -83,6 +109,13 @@ class InTestCase(Rules, TestCase):
     def setUpTestData(cls):
         with transaction.atomic():
             tasks.note.enqueue("belongs to no test")
+
+    def test_task_of_an_outbox_waits_for_the_transaction_of_another_database(self):
+        with override_settings(TASKS={"default": {**BACKEND, "OPTIONS": {"outbox": True}}}):
+            with transaction.atomic("other"):
+                tasks.note.enqueue("committed")
+                self.assertEqual(self.ran(), [])
+            self.assertEqual(self.ran(), ["committed"])
 
     def test_captured_commit_hook_publishes_its_task_once(self):
         with self.captureOnCommitCallbacks(execute=True), transaction.atomic():

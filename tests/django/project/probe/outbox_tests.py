@@ -140,10 +140,11 @@ class Transactions(OutboxMixin, TransactionTestCase):
             tasks.note.using(backend="other").enqueue("rolled back")
         with transaction.atomic("other"):
             tasks.note.using(backend="other").enqueue("other")
-            with self.assertLogs("simpul", "WARNING") as logs:
-                tasks.note.enqueue("unrelated")
-        self.assertIn("does not wait for the transaction on the database 'other'", logs.output[0])
-        self.assertCountEqual(self.drained(), ["default", "other", "unrelated"])
+            tasks.note.enqueue("after the other database")
+            self.assertEqual(self.drained(), ["default"])
+        with rolled_back("other"):
+            tasks.note.enqueue("rolled back with the other database")
+        self.assertCountEqual(self.drained(), ["default", "other", "after the other database"])
         self.assertEqual(OutboxTask.objects.using("other").count(), 0)
 
     async def test_aenqueue_writes_a_row(self):
