@@ -41,7 +41,7 @@ ESSENTIAL = {
     *("fence.install", "fence.record_finding", "fence.remove", "fence.restore_hold", "fence.shorten_quarantine"),
     *("lock.end_deadlocked_wait", "lock.end_quarantine", "lock.hand_over", "lock.raise_token_counter"),
     *("lock.renew_session", "queue.due_topics", "queue.process_due", "queue.release_reserves", "queue.renew_session"),
-    *("queue.sweep_reserving", "cache.evict"),
+    *("queue.sweep_reserving", "queue.limit_deliveries", "cache.evict"),
     *("queue.check_parent", "queue.collect_children", "queue.release_children", "queue.schedule_check"),
     "queue.advance_wind_down",
     "queue.check_cleanup_wait",

@@ -33,7 +33,7 @@ RANK = FIRST_UNSAFE - 1
 
 BOUNDS = {
     "cache/begin_tag_removal.lua": {"ARGV.max - 1": RANK},
-    "cache/get_or_lease.lua": {"fill_ms": limits.FILL_MS_MAX},
+    "cache/get_or_lease.lua": {"needed_ms": limits.FILL_TOKEN_MS},
     "cache/get_within_budget.lua": {"excess_at": limits.MGET_BYTES_MAX + 160, "length + step - 1": 2 << 20},
     "cache/lib/entry.lua": {"kept_ms": TEXT, "first_byte": 160, "last_byte": 2 << 20},
     "cache/list_evictable.lua": {"first": RANK, "first + ARGV.max - 1": RANK},

@@ -93,7 +93,7 @@ def test_refresh_is_stored_if_the_old_value_expires_meanwhile(sp, redis, name, c
         with redis.client() as direct:
             (entry,) = direct.keys(f"simpul:*:{key}")
             direct.set(entry, direct.get(entry).replace(b"%d~0." % version, b"%d~1." % version), keepttl=True)
-        assert sp.entry(key) is None
+        assert sp.entry(key, strong=True) is None  # no node knows of that write
         return 2
 
     assert (caching(sp, key, outlast).refresh(), sp.get(key, strong=True)) == (2, 2)

@@ -84,7 +84,8 @@ def _named(value: Any) -> str | None:
         *(((bury, then), "dead") for then in (move, cancel, purge, outlive_retention)),
         *(((cancel, then), "cancelled") for then in (nack, bury, sleep, undeliver, time_out)),
         *(((first, cancel), "cancelled") for first in (sleep, undeliver)),
-        *(((first, expire), "expired") for first in (sleep, undeliver)),
+        ((sleep, expire), "dead"),  # the retention ends a job that has begun as a dead letter
+        ((undeliver, expire), "expired"),
     ],
     ids=_named,
 )

@@ -21,7 +21,7 @@ SHARED_REFUSALS = {
     "TOPIC_KEYS_WANTED",
 }
 """The refusals that say nothing about the operation itself, and that headers may leave out."""
-NEVER_REFUSE = {"queue.consume", "queue.publish_each", "queue.undeliver"}
+NEVER_REFUSE = {"queue.consume", "queue.limit_deliveries", "queue.publish_each", "queue.undeliver"}
 """These scripts get refusals from their modules, but skip the item instead of returning the refusal."""
 
 

@@ -52,6 +52,8 @@ OF_EVICTION = {
 """Nodes call them, not clients, and a retry does no harm."""
 OF_A_JOURNAL = {"queue.fail_step", "queue.on_failure", "queue.children", "queue.step", "queue.steps"}
 """A step is known by its name: a repeat finds the stored one."""
+OF_A_CONSUME = {"queue.limit_deliveries"}
+"""The consume before it has the outcome, and a repeat stores the same limits."""
 OF_A_STREAM = {"queue.emit", "queue.drop_streams"}
 """A batch is known by its number, and a deleted stream stays deleted."""
 OF_CHILDREN = {
@@ -73,6 +75,7 @@ KNOWN_OTHERWISE = (
     OF_A_JOURNAL
     | OF_CHILDREN
     | OF_A_STREAM
+    | OF_A_CONSUME
     | (OF_EVICTION | OF_IDLENESS | OF_A_LIST | OF_THE_LEADER | OF_A_LINE | OF_A_MOVE | OF_THE_CACHE | OF_EVENTS)
 )
 
