@@ -8,6 +8,7 @@ import { Hints } from "./hints.js";
 import { Failure, Redrive, purge } from "./messages.js";
 import { useLive } from "./live.js";
 import { ACTIONS, Link, Problem, Table, count, moment, pathOfJob, plural } from "./parts.js";
+import { checkGroup } from "./shown.js";
 
 // Grouping reads every dead letter, up to 250,000. So more letters are grouped less often.
 const EVERY_MS = 30_000;
@@ -31,7 +32,7 @@ function ForGroup({ about, group, onDone }) {
   return html`<div class="actions">
     <${Link} class="button" to=${pathOfJob(about, group.ids[0])}>See one<//>
     <${Redrive} label="Redrive group" question=${`Deliver ${them} again?${later}`} which=${which} most=${group.count} onDone=${onDone} />
-    <${Action} label="Remove group" danger question=${`Remove ${them} permanently?${later}`} run=${remove} onDone=${onDone} />
+    <${Action} label="Remove group" danger question=${`Remove ${them} permanently?${later}`} check=${isListed ? () => checkGroup(about, group) : undefined} run=${remove} onDone=${onDone} />
   </div>`;
 }
 

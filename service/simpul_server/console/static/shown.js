@@ -7,7 +7,7 @@ import { listed } from "./action.js";
 export const PEEK_MAX = 100;
 
 export const replaced = (what) => new Refusal({
-  title: "Not carried out.",
+  title: "Its target has changed, so this attempt did nothing.",
   detail: `${what} since the page showed it.`,
   action: "Go back, and check what is there now.",
 }, 409);
@@ -22,6 +22,13 @@ export async function checkMessages({ topic, subscription }, rows) {
     if (ids.length) throw replaced(`Another message has been published as ${listed(ids, ", ")}`);
     unread.splice(0, next ?? PEEK_MAX);
   }
+}
+
+/** A letter that was redriven since the group was listed may have died again, of another error. */
+export async function checkGroup(about, { ids, last_ms }) {
+  const { messages } = await post("/queue/peek", { ...about, ids });
+  const later = messages.filter(({ until_ms }) => until_ms > last_ms).map(({ id }) => id);
+  if (later.length) throw replaced(`${listed(later, ", ")} has been delivered again`);
 }
 
 const definitionOf = (schedule) => stringify({ ...schedule, topic: undefined, next_ms: undefined });
