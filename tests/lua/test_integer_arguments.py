@@ -65,6 +65,7 @@ BOUNDS = {
     "queue/lib/publishing/store.lua": {"dropped": RANK},
     "queue/lib/storage/message.lua": dict.fromkeys(("offset", "offset + count - 1"), RANK),
     "queue/lib/storage/ready_head.lua": {"count - 1": RANK},
+    "queue/lib/storage/seen_tasks.lua": {"rank + 1": RANK},
     "queue/schedules/next_schedules.lua": {"limit": RANK},
 }
 """For each file, the largest value of each argument that is neither formatted nor a constant."""

@@ -1,6 +1,7 @@
 """A refresh of `cached` or `get_or_put` computes a new value, while readers keep the old one."""
 
 import asyncio
+import re
 from functools import partial
 from types import SimpleNamespace
 
@@ -92,7 +93,7 @@ def test_refresh_is_stored_if_the_old_value_expires_meanwhile(sp, redis, name, c
     def outlast():
         with redis.client() as direct:
             (entry,) = direct.keys(f"simpul:*:{key}")
-            direct.set(entry, direct.get(entry).replace(b"%d~0." % version, b"%d~1." % version), keepttl=True)
+            direct.set(entry, re.sub(rb"^%d~\d+" % version, b"%d~1" % version, direct.get(entry)), keepttl=True)
         assert sp.entry(key, strong=True) is None  # no node knows of that write
         return 2
 
