@@ -336,6 +336,8 @@ def _upgrade_primary(world: World) -> list[FaultyMember]:
 
 def _force_failing_copies(primary: FaultyMember, replicas: list[FaultyMember]) -> None:
     """The replicas miss more of the stream than the primary's backlog holds."""
+    with primary.client() as client:
+        client.config_set("repl-backlog-size", BEYOND_BACKLOG_BYTES // 4)
     for replica in replicas:
         replica.pause()
     with primary.client() as client, client.pipeline(transaction=False) as at_once:
