@@ -10,7 +10,16 @@ from tests.cluster.redis_group.status import publish, wait_until_on_disk
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.redis.replication_group import PATIENT
 from tests.harness.redis.simulated_disk import disk_group
-from tests.harness.support import DEFAULT_FLAVOUR, cluster, founders, running, wait_until
+from tests.harness.support import (
+    DEFAULT_FLAVOUR,
+    ROOT,
+    NodeProcess,
+    cluster,
+    founders,
+    running,
+    wait_until,
+    wait_until_serving,
+)
 
 ONE_EACH, NONE = [1, 1, 1], [0, 0, 0]
 
@@ -88,9 +97,14 @@ def test_all_three_disks_have_a_write_when_it_is_acknowledged(tmp_path, durabili
 @pytest.mark.release
 def test_all_three_disks_have_a_write_that_nodes_of_two_releases_acknowledge(tmp_path):
     with disk_group(tmp_path) as group:
-        first, second, new = founders(tmp_path, group.url, **PATIENT)
         earlier = Release(COMMITS["0.18.0"], tmp_path)
-        with running([earlier.install(first), earlier.install(second), new]) as nodes:
+        # A founder of this release could activate its own scripts, whose layout the earlier nodes cannot read.
+        with running([earlier.install(node) for node in founders(tmp_path, group.url, **PATIENT)]) as nodes:
+            upgraded = nodes[-1]
+            assert upgraded.stop() == 0
+            upgraded.command = NodeProcess.command
+            upgraded.install(ROOT)
+            wait_until_serving(upgraded.start(), *nodes[:-1])
             for node in nodes:
                 wait_until_writable(group, node)
             require_on_every_disk_when_acknowledged(group, nodes, tmp_path / "copies")
