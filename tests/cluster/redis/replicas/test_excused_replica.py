@@ -4,6 +4,7 @@ import msgspec
 import pytest
 
 from simpul_server.decisions.leader import in_sync
+from simpul_server.decisions.replicated.standing import Standing
 from simpul_server.store.durability.removal_rule import EXCUSED_AFTER_S
 from tests.cluster.lock_requests import acquire, holders, release_once, renew
 from tests.cluster.redis.simulated_replicas import hidden_replica, promoted, with_replicas
@@ -94,6 +95,7 @@ def test_draining_a_host_causes_a_quarantine_only_if_its_node_stops_before_a_lat
 def test_an_excused_replica_that_stayed_complete_would_give_a_second_holder(cluster):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(in_sync, "_excused", lambda member: msgspec.structs.replace(member, is_excused=True))
+        patch.setattr(Standing, "is_complete", property(lambda self: self in (Standing.COMPLETE, Standing.EXCUSED)))
         assert "granted" in responses_to_rival_after_late_move(cluster, "none")
 
 
