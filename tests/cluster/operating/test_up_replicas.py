@@ -188,7 +188,7 @@ def test_start_after_a_crash_uses_the_newer_copy_of_a_replica(
 
 
 @pytest.mark.release
-def test_previous_release_opens_a_folder_until_it_is_used_with_replicas(start: Start, tmp_path: Path) -> None:
+def test_earlier_release_refuses_the_new_layout_and_a_folder_used_with_replicas(start: Start, tmp_path: Path) -> None:
     require_commit(COMMITS["0.17.0"])
     release = Release(COMMITS["0.17.0"], tmp_path)
     first = start()
@@ -203,14 +203,14 @@ def test_previous_release_opens_a_folder_until_it_is_used_with_replicas(start: S
         assert done.returncode == 1
         assert "has format 3, and this release reads up to 2: install the release that wrote it" in done.stderr
 
-    with subprocess.Popen(command, env=env, stdout=subprocess.PIPE, text=True) as previous:
+    with subprocess.Popen(command, env=env, stderr=subprocess.PIPE, text=True) as previous:
         try:
-            assert any("Simpul is ready" in line for line in previous.stdout or ())
-            assert message_count(first) == 1
+            assert any("and this release reads up to 10" in line for line in previous.stderr or ())
         finally:
             previous.terminate()
-            previous.wait(DEADLINE_S)
+            previous.communicate(timeout=DEADLINE_S)
     replicated = start(*REPLICAS, same_as=first)
+    assert message_count(replicated) == 1
     assert_refused()
     crash(replicated)
     assert_refused()
