@@ -5,6 +5,7 @@ roll-out.
 import json
 import textwrap
 import time
+import uuid
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -27,6 +28,9 @@ _QUERY_TIMEOUT_S = 2.0
 _RETRY_DELAY_S = 0.1
 _REPORT_WAIT_S = 3.0
 """Seconds to wait for the nodes to report to a new leader."""
+_ELECTION_WAIT_S = 10.0
+"""Seconds to wait for a new leader. The last restart of an upgrade often causes an election."""
+_LEADER_CHANGE_CODES = ("not_committed", "decision_unknown")
 
 
 class _NodeScripts(NamedTuple):
@@ -186,7 +190,7 @@ def stage(node: Node, as_json: bool) -> None:
     installed. Every node loads the set, but does not use it yet."""
     from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
-    response = node.post("/scripts/stage", version=shipped().version)
+    response = _change(node, "/scripts/stage", version=shipped().version)
     version, page = response["version"], _scripts_page(node)
     if error := _syntax_error(page, version):
         outcome = f", but has a {error}. {FIX_SCRIPT}"
@@ -239,9 +243,9 @@ def activate(*, version: str | None, node: Node, wait_s: float, as_json: bool) -
     the scripts that all nodes were installed with."""
     if version is None:
         version = _shipped_by_all(node)
-        node.post("/scripts/stage", version=version)
+        _change(node, "/scripts/stage", version=version)
     before = _scripts_page(node)
-    response = _retry_until_loaded(lambda: node.post("/scripts/activate", version=version), wait_s)
+    response = _retry_until_loaded(lambda: _change(node, "/scripts/activate", version=version), wait_s)
     if before and before["version"] == version:
         _print_result(response, as_json, f"script set {version} is active already, so nothing was changed")
         _warn_if_installation_differs(version)
@@ -315,8 +319,20 @@ def _shipped_by_all(node: Node) -> str:
 @json_option
 def rollback(*, node: Node, wait_s: float, as_json: bool) -> None:
     """Return to the script set that was active before, unless the activation has raised the layout of the data."""
-    response = _retry_until_loaded(lambda: node.post("/scripts/rollback"), wait_s)
+    response = _retry_until_loaded(lambda: _change(node, "/scripts/rollback"), wait_s)
     _print_activation(node, response, as_json, "is active again")
+
+
+def _change(node: Node, path: str, **fields: Any) -> Any:
+    """Sends a step of a roll-out, and repeats it while the leader changes. Its request id makes it count once."""
+    request_id, ends_at = uuid.uuid4().hex, time.monotonic() + _ELECTION_WAIT_S
+    while True:
+        try:
+            return node.post(path, request_id=request_id, **fields)
+        except Refusal as refusal:
+            if refusal.code not in _LEADER_CHANGE_CODES or time.monotonic() > ends_at:
+                raise
+        time.sleep(_RETRY_DELAY_S)
 
 
 def _retry_until_loaded(act: Callable[[], Any], wait_s: float) -> Any:
