@@ -46,7 +46,7 @@ class Order:
 Body = Callable[[Order], Awaitable[Any]]
 
 
-def run(sp: SimpulFixture, asp: AsyncSimpul | None, body: Body) -> tuple[Ledger, str]:
+def run(sp: SimpulFixture, asp: AsyncSimpul | None, body: Body, hours: int = 1) -> tuple[Ledger, str]:
     """Without `asp`, a blocking job runs an event loop of its own, as an async task of Django does."""
 
     async def function(job: RunningJob) -> None:
@@ -55,7 +55,7 @@ def run(sp: SimpulFixture, asp: AsyncSimpul | None, body: Body) -> tuple[Ledger,
 
     ledger = Ledger()
     job = start(sp, function if asp else lambda job: asyncio.run(function(job)), asp)
-    pass_hours(sp)
+    pass_hours(sp, hours)
     return ledger, job.status().state
 
 
@@ -175,6 +175,90 @@ def test_refunded_order_is_not_shipped_by_a_replay(
     sp: SimpulFixture, asp: AsyncSimpul, caplog: pytest.LogCaptureFixture, react: Body
 ) -> None:
     assert (*run(sp, asp, react), caplog.messages) == (["refund"], "done", [])
+
+
+def _timer_of_slow_replay(order: Order) -> asyncio.Timeout:
+    """Fires in the second run only, before the stored outcome can return."""
+    order.ledger.calls["timer"] += 1
+    return asyncio.timeout(0 if order.ledger.calls["timer"] == 2 else None)
+
+
+async def with_timer(order: Order, steps: Any = None) -> None:
+    try:
+        async with _timer_of_slow_replay(order):
+            await (steps or order.job).astep("ship", order.ledger.ado, "ship")
+    except TimeoutError:
+        await order.refund()
+    else:
+        await order.do("mail")
+
+
+async def with_timer_around_retrying_step(order: Order) -> None:
+    await with_timer(order, order.job.retrying())
+
+
+async def with_timer_after_the_journal_is_loaded(order: Order) -> None:
+    await order.job.astep("check", int)
+    await asyncio.gather(with_timer(order))
+
+
+async def with_timer_around_gather(order: Order) -> None:
+    steps = asyncio.gather(order.do("ship"), order.job.astep("check", int))
+    try:
+        async with _timer_of_slow_replay(order):
+            await steps
+    except TimeoutError:
+        await order.refund()
+    else:
+        await order.do("mail")
+
+
+@pytest.mark.parametrize(
+    "ship",
+    [with_timer, with_timer_around_retrying_step, with_timer_after_the_journal_is_loaded, with_timer_around_gather],
+)
+def test_timer_that_cancels_a_slow_replay_refunds_no_shipped_order(
+    sp: SimpulFixture, asp: AsyncSimpul, ship: Body
+) -> None:
+    assert run(sp, asp, ship, hours=2) == (["ship", "mail"], "done")
+
+
+@pytest.mark.parametrize("is_after_load", [False, True])
+def test_timer_that_cancels_the_replay_of_a_failure_keeps_its_handler(
+    sp: SimpulFixture, asp: AsyncSimpul, is_after_load: bool
+) -> None:
+    async def ship(order: Order) -> None:
+        try:
+            async with _timer_of_slow_replay(order):
+                await order.ship()
+        except ConnectionError:
+            await order.refund()
+        except TimeoutError:
+            await order.do("other branch")
+
+    async def body(order: Order) -> None:
+        if is_after_load:
+            await order.job.astep("check", int)
+        await asyncio.gather(ship(order))
+
+    assert run(sp, asp, body, hours=2) == (["refund"], "done")
+
+
+def test_timer_that_cancels_a_slow_replay_does_not_end_the_job(sp: SimpulFixture, asp: AsyncSimpul) -> None:
+    async def function(job: RunningJob) -> None:
+        order = Order(job, ledger)
+        try:
+            async with _timer_of_slow_replay(order):
+                await order.do("ship")
+        except TimeoutError:
+            return
+        await job.asleep("rest", HOUR_S)
+        await order.do("mail")
+
+    ledger = Ledger()
+    job = start(sp, function, asp)
+    pass_hours(sp, 2)
+    assert (ledger, job.status().state) == (["ship", "mail"], "done")
 
 
 def test_refund_in_a_task_that_outlives_the_function_stores_the_failure(sp: SimpulFixture, asp: AsyncSimpul) -> None:
