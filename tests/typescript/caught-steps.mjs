@@ -398,3 +398,41 @@ test("a step that has lost a race continues if a deploy has removed that race", 
   });
   assert.equal(await job.result(), 7);
 });
+
+/** Blocks the event loop in the second run, so that its timer fires before the journal has arrived. */
+function raceWithSlowReplay(step, runNumber) {
+  if (runNumber !== 2) return step;
+  const late = timer(1, "late");
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+  return Promise.race([step, late]);
+}
+
+for (const [title, failures, expected] of [
+  ["result", 0, ["ship", "mail"]],
+  ["failure", 1, ["mail"]],
+]) {
+  test(`a timer that beats the slow replay of a step's ${title} does not change the branch`, async (t) => {
+    const { ledger, effect, flaky } = shop(new Error("down"), failures);
+    let runs = 0;
+    const { job } = await durable(t, async (job) => {
+      const outcome = await raceWithSlowReplay(job.step("ship", flaky("ship")), ++runs).catch(() => "failed");
+      const next = outcome === "late" ? "refund" : "mail";
+      await job.step(next, effect(next));
+      await suspend(job);
+    });
+    await job.result();
+    assert.deepEqual(ledger, expected);
+  });
+}
+
+test("a job whose timer beats every replay of a step goes on after three repetitions", async (t) => {
+  let runs = 0;
+  const { job } = await durable(t, async (job) => {
+    const quote = job.step("quote", () => "in time");
+    const outcome = await raceWithSlowReplay(quote, Math.min(++runs, 2));
+    await job.step(outcome, () => {});
+    if (outcome !== "late") await suspend(job);
+  });
+  await job.result();
+  assert.equal(runs, 5);
+});

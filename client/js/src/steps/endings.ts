@@ -26,6 +26,8 @@ export interface Endings {
   overtaken: Overtaking;
   /** It only carries the notes that no result could (`step-notes.ts`). */
   suspected: object;
+  /** It counts a run that was repeated (`slow-replays.ts`). */
+  "slow replay": object;
 }
 
 export type Entry<Kind extends keyof Endings> = StoredStep & { result: Endings[Kind] };
@@ -54,11 +56,11 @@ export class EndingEntries {
     return (this.lastCalls.get(name) ?? 0) > callNumber;
   }
 
-  /** The name of the entry for the step's current call. */
-  nameOf(kind: keyof Endings, step: string): string {
+  /** The name of the entry for the step's current call, or of that with this number. */
+  nameOf(kind: keyof Endings, step: string, number = (this.failureCounts.get(step) ?? 0) + 1): string {
     const fits = Buffer.byteLength(step) <= STEP_NAME_BYTES_MAX;
     const stem = fits ? step : createHash("sha256").update(step).digest("hex");
-    return `${stem} (${kind} ${(this.failureCounts.get(step) ?? 0) + 1})`;
+    return `${stem} (${kind} ${number})`;
   }
 
   /** The entry that an earlier run has stored for the step's current call. */
@@ -73,14 +75,27 @@ export class EndingEntries {
     return this.earlier(kind, step) !== undefined || this.journal.isUsed(this.nameOf(kind, step));
   }
 
+  /** How many entries of this kind earlier runs have stored for the step. */
+  count(kind: keyof Endings, step: string): number {
+    let count = 0;
+    while (this.journal.earlierStep(this.nameOf(kind, step, count + 1))) count++;
+    return count;
+  }
+
   /** The step's later calls get the next number. */
   countFailure(step: string): void {
     this.failureCounts.set(step, (this.failureCounts.get(step) ?? 0) + 1);
   }
 
   /** Begins to store an ending before `call`. */
-  store<Kind extends keyof Endings>(call: Scope, kind: Kind, step: string, ending: Endings[Kind]): void {
-    const writing = Promise.all([this.writing, this.write(call, this.nameOf(kind, step), ending)]);
+  store<Kind extends keyof Endings>(
+    call: Scope,
+    kind: Kind,
+    step: string,
+    ending: Endings[Kind],
+    number?: number,
+  ): void {
+    const writing = Promise.all([this.writing, this.write(call, this.nameOf(kind, step, number), ending)]);
     this.writing = writing;
     const forget = () => {
       if (this.writing === writing) this.writing = undefined;

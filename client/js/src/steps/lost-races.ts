@@ -15,6 +15,7 @@ import { isAwaitedByJob, isLeftByJob } from "./awaiters";
 import type { EndingEntries } from "./endings";
 import { isConcluded, type Journal } from "./journal";
 import type { Run } from "./run";
+import { SlowReplays } from "./slow-replays";
 import type { StepCall } from "./step-calls";
 
 /** One call checks only so many steps, because each check takes a stack trace. A timeout hits the oldest first. */
@@ -29,6 +30,8 @@ const RACE_MS_MIN = 3;
 export interface Suspects {
   running: StepCall[];
   returned: Scope[];
+  /** The running steps that were pending for long enough to lose against a timer. */
+  slow: string[];
 }
 
 /** The calls of one event-loop iteration share their stack traces. */
@@ -49,12 +52,15 @@ export class LostRaces {
   private nextCheck: Check | undefined;
   private graceEndsAt: number | undefined;
   private heldCount = 0;
+  private readonly slowReplays: SlowReplays;
 
   constructor(
     private readonly run: Run,
     private readonly journal: Journal,
     private readonly entries: EndingEntries,
-  ) {}
+  ) {
+    this.slowReplays = new SlowReplays(run, journal, entries);
+  }
 
   /** Whether this replay has yet to show that it is on the earlier run's branch. */
   get expectsCalls(): boolean {
@@ -74,7 +80,7 @@ export class LostRaces {
 
   /** Undefined if the call has overtaken no step, as when a stored outcome has led to it. */
   onCall(name: string, caller: Scope): Suspects | undefined {
-    if (this.heldCount > 0 || this.expectsCalls) caller.changed.notify();
+    if (this.heldCount > 0 || this.expectsCalls || this.slowReplays.isChecking) caller.changed.notify();
     for (const [step, next] of this.unconfirmed) if (next === name.toWellFormed()) this.unconfirmed.delete(step);
     const sinceLastCall = this.returned;
     this.returned = [];
@@ -88,11 +94,15 @@ export class LostRaces {
       if (--checksLeft === 0) break;
     }
     const returned = sinceLastCall.filter(isBeside);
-    return running.length + returned.length > 0 ? { running, returned } : undefined;
+    const slow = running.filter(({ scope }) => now() - scope!.startedAt >= RACE_MS_MIN).map(({ scope }) => scope!.name);
+    return running.length + returned.length > 0 ? { running, returned, slow } : undefined;
   }
 
-  async storeBefore(next: Scope, { running, returned }: Suspects): Promise<void> {
+  async storeBefore(next: Scope, { running, returned, slow }: Suspects): Promise<void> {
     const { run, journal, entries } = this;
+    const checking = this.slowReplays.checkBranch(next, slow);
+    if (checking) await checking;
+    if (run.suspension) return;
     const overtaking = { next: next.name.toWellFormed(), run_ms: Math.ceil(run.elapsedMs) };
     for (const { name } of returned) journal.notes.addSuspect(name, overtaking);
     if (running.length === 0) return;
