@@ -16,7 +16,7 @@ from simpul import Simpul, Task
 from simpul.common.payload import encode
 from simpul.common.payload.value_changed import ValueChanged
 from simpul.common.payload.values import notes_of, pack_result
-from simpul.tasks.functions import TaskFunction, _decode_call, call_by_name
+from simpul.tasks.functions import TaskCall, TaskFunction, _decode_call, call_by_name
 from simpul.testing import SimpulFixture
 from simpul.worker_program.frames import Ended, Reader
 
@@ -122,6 +122,24 @@ def test_enqueue_by_name_is_refused_by_a_receiver_whose_annotation_leaves_the_ty
     with pytest.raises(ValueChanged, match=r"show\(\): the argument value would be read as plain JSON"):
         received(kind)
     assert received(corrected) == value
+
+
+@pytest.mark.parametrize("part", [Decimal(1), NINE_IN_ROME, b"abc", {1}, {7: 12}, {"a": 1, 7: 12}], ids=repr)
+def test_enqueue_by_name_finds_a_part_that_is_not_plain_json_in_any_collection(part: Any) -> None:
+    def calls(inner: Any) -> list[TaskCall]:
+        values = [inner, [1, inner], (1, inner), {"a": inner}, [{"a": 1}, "b", ({"c": [inner]},)]]
+        by_position = [call_by_name("show", [1, value], None) for value in values]
+        return by_position + [call_by_name("show", [], {"value": value}) for value in values]
+
+    assert all(map(notes_of, calls(part)))
+    assert not any(map(notes_of, calls([None, True, 1.5, "2030-03-30T09:00:00+01:00", {"7": ()}])))
+
+
+def test_enqueue_by_name_refuses_a_value_that_contains_itself() -> None:
+    parent: dict[str, Any] = {}
+    parent["children"] = [{"parent": parent}, {"parent": parent}]
+    with pytest.raises(RecursionError):
+        call_by_name("show", [parent], None)
 
 
 def test_enqueue_by_name_passes_plain_json_and_tuples_without_an_annotation(sp: SimpulFixture) -> None:
