@@ -128,7 +128,7 @@ OTHER_WORDS = {
     *("execute_child_workflow", "retries_allowed", "start_workflow"),  # of Temporal and DBOS
     "auth_basic",  # of nginx
     "priority_steps",  # of Kombu
-    *("cached_db", "clean_savepoints"),  # of Django
+    *("cached_db", "clean_savepoints", "SESSION_CACHE_ALIAS"),  # of Django
     "to_dict",  # of the models of SDKs
     "exclude_unset",  # of Pydantic
     "hide_input_in_errors",  # of Pydantic
