@@ -29,7 +29,8 @@ class CancelledReplays:
     def on_cancelled(self, step: Activity, failure_entry: Activity) -> None:
         """The journal may not be loaded yet."""
         self._called.add(step.name)
-        if not step.parents and not self._run.is_leftover(step):
+        can_react = not self._run.has_async_function_ended and not self._run.is_leftover(step)
+        if not step.parents and can_react:
             self._cancelled[step.name] = failure_entry.name
 
     def before(self, call: Activity, is_replayed: Callable[[Activity], bool]) -> Flow[None]:
