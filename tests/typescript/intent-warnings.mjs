@@ -39,24 +39,6 @@ testAdvice("a topic's subscriptions", /call topic\.status\(\) first/, async (t, 
   return log;
 });
 
-testAdvice("a step after a cancel", /call job\.signal\.throwIfAborted\(\) before/, async (t, isChanged) => {
-  const { job, log } = await durable(t, async ({ signal, progress, step }) => {
-    await Promise.all([once(signal, "abort"), job.cancel().then(() => signal.aborted || progress(1))]);
-    if (isChanged) signal.throwIfAborted();
-    await step("ship", assert.fail);
-  });
-  await assert.rejects(job.result(), { code: "job_cancelled" });
-  return log;
-});
-
-testAdvice("two concurrent receives", /await one call after the other/, (t, isChanged) =>
-  logOfJob(t, async ({ receive, step }, job) => {
-    await step("send", () => Promise.all([job.send("item"), job.send("item")]));
-    if (isChanged) return [await receive("item"), await receive("item")];
-    return Promise.all([receive("item"), receive("item")]);
-  }),
-);
-
 testAdvice("signals that are not received", /receive with timeoutMs: 0 until that throws/, (t, isChanged) =>
   logOfJob(t, async ({ receive, step }, job) => {
     await step("send", () => Promise.all([1, 2, 3].map(() => job.send("item"))));

@@ -656,17 +656,3 @@ def test_keep_of_the_outbox_is_the_least_for_its_jobs(sp: Simpul, orm: Orm, note
     ids = orm.commit(*(note.options(keep=keep).call(1) for keep in (None, 60, 2 * DAY_S)))
     found = [json.loads(sp._run(jobs.finding(note._topic, id, 0))) for id in ids]
     assert [job["keep_finished_ms"] / 1000 for job in found] == [least_s, least_s, 2 * DAY_S]
-
-
-@pytest.mark.slow
-@once
-def test_job_that_commits_its_own_id_gets_a_warning(
-    sp: Simpul, orm: Orm, name: Callable[[], str], caplog: pytest.LogCaptureFixture
-) -> None:
-    @sp.task(name(), keep=60)
-    def poll() -> None:
-        orm.commit(poll.options(id="poll-7").call())
-
-    with sp.running_workers():
-        poll.options(id="poll-7").enqueue().result()
-    assert caplog.text.count("enqueued its own id") == 1

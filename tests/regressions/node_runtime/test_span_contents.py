@@ -49,6 +49,7 @@ class Todo {
   }
 }
 class Secret {
+  user = 7;
   get task() {
     return task;
   }

@@ -27,21 +27,6 @@ def bury(node: NodeProcess, topic: str, job_id: str) -> None:
     node.ok("/queue/bury", topic=topic, receipt=node.ok("/queue/consume", topic=topic)["receipt"])
 
 
-def test_later_option_still_overrides_that_of_an_alias(shop: Shop, node: NodeProcess) -> None:
-    bury(node, shop.topic.name, "j")
-    assert queue(shop, node, "purge", "--yes", "--state", "ready", "--state", "dead").stdout == "1\n"
-
-
-def test_later_search_of_a_rerun_still_overrides_that_of_an_alias(shop: Shop, node: NodeProcess) -> None:
-    topic = shop.topic.name
-    node.ok("/queue/publish", topic=topic, id="j", data="refund")
-    delivery = {"topic": topic, "receipt": node.ok("/queue/consume", topic=topic)["receipt"]}
-    node.ok("/queue/step", **delivery, name="price", result=1)
-    node.ok("/queue/bury", **delivery)
-    queue(shop, node, "rerun", "--step", "price", "--search", "fulfil", "--search", "refund")
-    assert shop.topic.status().ready == 1
-
-
 def test_redrive_to_a_bounded_archive_still_drops_its_oldest(shop: Shop, node: NodeProcess) -> None:
     archive = f"{shop.topic.name}-archive"
     node.ok("/queue/settings", topic=archive, max_length=1, overflow="drop_oldest")

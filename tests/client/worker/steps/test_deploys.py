@@ -413,6 +413,7 @@ def test_child_with_an_unknown_task_fails_its_saga_an_hour_after_it_was_enqueued
     began_at = child.status().started_at
     with shop.client.running_workers():
         wait_until(lambda: child.status().started_at != began_at, "another run")
+        wait_until(lambda: child.status().state == "delayed", "its end")
     assert (child.status().state, child.status().attempts, effects) == ("delayed", 0, [])
     shop.client.advance(600)
     with shop.client.running_workers():
