@@ -105,6 +105,13 @@ def test_loop_of_races_calls_the_losing_wait_again(
     assert (job.result(0), caplog.messages) == (2, [])
 
 
+def unread_task(call: Any) -> asyncio.Task[Any]:
+    """A task whose error the job may ignore. Otherwise asyncio would log that error during a later test."""
+    task = asyncio.create_task(call)
+    task.add_done_callback(lambda ended: ended.cancelled() or ended.exception())
+    return task
+
+
 @pytest.mark.parametrize("is_sleep_first", [True, False])
 @pytest.mark.parametrize("cancels", [True, False])
 def test_repeated_sleep_is_refused_beside_a_wait(
@@ -113,7 +120,7 @@ def test_repeated_sleep_is_refused_beside_a_wait(
     async def function() -> Any:
         job, payment = current_job(), None
         while not payment:
-            branches = [job.await_signal("paid"), job.asleep("tick", HOUR_S)]
+            branches = [unread_task(job.await_signal("paid")), unread_task(job.asleep("tick", HOUR_S))]
             payment = await race(*(reversed(branches) if is_sleep_first else branches), cancels=cancels)
 
     start(sp, asp, function)
@@ -130,7 +137,7 @@ def test_loop_that_ignores_the_error_of_a_repeated_sleep_runs_no_further_step(
         job = current_job()
         paid = asyncio.create_task(job.await_signal("paid"))
         for day in range(3):
-            tick = asyncio.create_task(job.asleep("tick", HOUR_S))
+            tick = unread_task(job.asleep("tick", HOUR_S))
             await asyncio.wait([paid, tick], return_when=asyncio.FIRST_COMPLETED)
             await job.astep(f"remind {day}", asyncio.to_thread, reminders.append, day)
 

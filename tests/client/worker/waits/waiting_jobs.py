@@ -10,7 +10,7 @@ HOUR_S = 3600
 
 
 async def race(*branches: Any, cancels: bool = True) -> Any:
-    tasks = [asyncio.create_task(branch) for branch in branches]
+    tasks = [asyncio.ensure_future(branch) for branch in branches]
     done, losers = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
     for loser in losers if cancels else ():
         loser.cancel()
