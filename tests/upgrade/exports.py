@@ -1,6 +1,8 @@
 """Compares the export of an imported topic with the file that was imported."""
 
 import json
+import math
+import time
 from typing import Any
 
 _USER_VALUES = ("data", "result")
@@ -32,6 +34,16 @@ def messages_of(export: str) -> list[dict[str, Any]]:
     return sorted(messages, key=lambda message: message["id"])
 
 
+def _still_kept(export: str, now_ms: float) -> list[dict[str, Any]]:
+    """Without the finished messages whose time is over. An export has them only until a node removes them."""
+    return [message for message in messages_of(export) if not _is_overdue(message, now_ms)]
+
+
+def _is_overdue(message: dict[str, Any], now_ms: float) -> bool:
+    return message["state"] == "finished" and message.get("until_ms", math.inf) <= now_ms
+
+
 def assert_has_all(export: str, earlier_export: str) -> None:
-    for message, earlier in zip(messages_of(export), messages_of(earlier_export), strict=True):
+    now_ms = time.time() * 1000
+    for message, earlier in zip(_still_kept(export, now_ms), _still_kept(earlier_export, now_ms), strict=True):
         assert {field: message.get(field) for field in earlier} == earlier
