@@ -13,22 +13,11 @@
 --     if_version does not match, 0 and the current version (0 = no value)
 -- Complexity: O(n) with n entries, at most 1000
 local PutMany = require("cache.lib.put_many")
-local CounterLoss = require("lib.counter_loss")
 local Fence = require("lib.fence")
-local Idempotency = require("lib.idempotency")
 
 local installed, counter = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.versions)
 if installed ~= ARGV.fence then
   return Fence.refusal(installed, ARGV.fence)
-end
-if ARGV.fingerprint ~= "" then
-  local early_reply = Idempotency.find_outcome(KEYS.outcome, ARGV.fingerprint)
-  if early_reply then
-    return early_reply
-  end
-end
-if CounterLoss.is_lost(counter, ARGV.fence) then
-  return { FENCE_MISSING }
 end
 return PutMany.store(KEYS, ARGV, {
   has_notes = true,
@@ -41,6 +30,7 @@ return PutMany.store(KEYS, ARGV, {
   outcome = KEYS.outcome,
   is_evictable = ARGV.evictable == "1",
   is_skipped = ARGV.skip == "1",
+  fence = ARGV.fence,
   channel = ARGV.channel,
   fingerprint = ARGV.fingerprint,
   keep_ms = ARGV.keep_ms,

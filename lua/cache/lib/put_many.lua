@@ -5,6 +5,7 @@ local EntryMetadata = require("cache.lib.entry_metadata")
 local Evictable = require("cache.lib.evictable")
 local KeyIndex = require("cache.lib.key_index")
 local Clock = require("lib.clock")
+local CounterLoss = require("lib.counter_loss")
 local Idempotency = require("lib.idempotency")
 
 local PutMany = {}
@@ -14,8 +15,18 @@ local PutMany = {}
 -- * first_entry and first_value: the positions of the first entry in `keys`, and of its value in `args`
 -- * counter: the last version that the partition has issued
 -- * versions, names, evictable and outcome: those Redis keys
--- * is_evictable, is_skipped, channel, fingerprint and keep_ms: those arguments
+-- * is_evictable, is_skipped, fence, channel, fingerprint and keep_ms: those arguments
 function PutMany.store(keys, args, call)
+  if call.fingerprint ~= "" then
+    local early_reply = Idempotency.find_outcome(call.outcome, call.fingerprint)
+    if early_reply then
+      return early_reply
+    end
+  end
+  if CounterLoss.is_lost(call.counter, call.fence) then
+    return { FENCE_MISSING }
+  end
+
   local versions, names, channel, counter = call.versions, call.names, call.channel, call.counter
   local is_skipped, is_evictable, has_notes = call.is_skipped, call.is_evictable, call.has_notes
   local now_ms = is_evictable and Clock.now_ms()

@@ -13,7 +13,7 @@
 -- Retry: safe, because a second call stores the same limits
 
 -- Called between a consume and its response, because a consumer that crashes sends no nack that could carry the limit. A limit
--- depends on the task that the payload names. Scripts do not read payloads, so the node chooses it.
+-- depends on the task that the payload names. The node decodes the payload, and chooses the limit.
 local Memory = require("lib.memory")
 local Limits = require("limits")
 local Receipt = require("queue.lib.delivery.receipt")

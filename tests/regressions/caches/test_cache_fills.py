@@ -21,10 +21,13 @@ PROGRAMS = {
         assert sp.get(TOPIC, strong=True) == 1
     """,
     "refresh that outlasts compute and the old value": """
-        import time
         sp = Simpul(timeout=60)
+        def outlast_the_old_value():
+            while sp.get(TOPIC, strong=True) is not None:
+                pass
+            return "new"
         sp.put(TOPIC, "old", ttl=0.5)
-        sp.get_or_put(TOPIC, lambda: time.sleep(0.6) or "new", compute=0.05, refresh=True)  # both expire in Redis
+        sp.get_or_put(TOPIC, outlast_the_old_value, compute=0.001, refresh=True)
         assert sp.get(TOPIC, strong=True) == "new"
     """,
     "write during make": """

@@ -55,7 +55,7 @@ export async function declare(
   settings: Settings,
 ): Promise<void> {
   let allowed = settings;
-  if (await isIrreversible(transport, source, settings)) {
+  if (await lowersBusyTopicToOne(transport, source, settings)) {
     allowed = { ...settings, key_concurrency: undefined };
     transport.log.warn(
       `${source.topic} keeps its key_concurrency until this program restarts, because a limit of 1 could not be ` +
@@ -80,7 +80,7 @@ export async function declare(
 }
 
 /** Whether this lowers `key_concurrency` to 1 where it could not be raised again, as an old process of a deploy would. */
-async function isIrreversible(transport: Transport, source: Source, settings: Settings): Promise<boolean> {
+async function lowersBusyTopicToOne(transport: Transport, source: Source, settings: Settings): Promise<boolean> {
   if (settings.key_concurrency !== 1 && settings.key_concurrency !== null) return false;
   const { settings: before, ready, delayed, inflight } = await readTopic(transport, source);
   const keyHold = settings.key_hold === undefined ? before.key_hold : settings.key_hold;
