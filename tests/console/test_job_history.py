@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 from simpul import Reject, Simpul, StepFailed, current_job
 
-from tests.console.helpers import HOUR_MS, confirm, open_page, ready_count, start
+from tests.console.helpers import HOUR_MS, changed_response, confirm, open_page, ready_count, start
 from tests.console.locators import event
 from tests.harness.support import NodeProcess, wait_until
 
@@ -238,6 +238,31 @@ def test_job_page_names_a_misfit_only_until_the_job_is_suspended_again(page: Pag
     node.ok("/queue/suspend", **deliver(node, "orders"), **wait)
     page.reload()
     expect(status).to_have_text("It waits for the signal “paid”.")
+
+
+@pytest.mark.parametrize(
+    ("pause", "is_failure_last", "expected"),
+    [
+        ({"kind": "wait"}, True, "It is retried in"),
+        ({"kind": "wait"}, False, "It waits for the signal “paid”."),
+        ({"kind": "sleep", "duration_ms": 2 * HOUR_MS}, True, "It is retried in"),
+        ({"kind": "sleep", "duration_ms": 2 * HOUR_MS}, False, "It sleeps in the step “paid”"),
+    ],
+)
+def test_job_page_orders_a_failure_and_a_delivery_of_the_same_millisecond(
+    page: Page, node: NodeProcess, pause: dict[str, object], is_failure_last: bool, expected: str
+) -> None:
+    topic = f"{pause['kind']}-{is_failure_last}"
+    node.ok("/queue/suspend", **start(node, topic, "order"), name="paid", **pause)
+    node.ok("/queue/kick", topic=topic)
+    node.ok("/queue/nack", **deliver(node, topic), delay_ms=HOUR_MS if is_failure_last else 0, error="no stock")
+    if not is_failure_last:
+        node.ok("/queue/suspend", **deliver(node, topic), name="paid", **pause)
+    failed_ms = node.ok("/queue/find", topic=topic, id="order")["journal"]["errors"][-1]["at_ms"]
+
+    with changed_response(page, "**/queue/find", delivered_ms=failed_ms):
+        open_page(page, "topics", topic, "job", "order")
+        expect(page.get_by_role("status").filter(has_text="It ")).to_contain_text(expected)
 
 
 def test_copy_of_a_message_has_its_notes_unless_the_payload_was_edited(page: Page, node: NodeProcess) -> None:

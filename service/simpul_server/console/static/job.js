@@ -21,14 +21,24 @@ const NOT_SIGNALLED = { duplicate: "it has an earlier signal of this name", late
 const RELATIONS = /^(parent-(topic|subscription|id)|cleanup-(of|name|cause))$/;
 // Only coalescing changes the call of a job.
 const CALL_EVERY_MS = 30_000;
+// The longest delay, which a job gets for a wait without a timeout.
+const DELAY_MS_MAX = 366 * 24 * 60 * 60 * 1000;
 
 const isRedrivable = (job) => listOf(job) === "dead" || isMovedLetter(job, job.state);
 const isRestartSkipped = (job) => ["parent_undone", "job_restarted"].includes(job.redrive_skip?.reason);
 
-/** Sentences about the steps that a job is suspended in. After a nack, as of a misfit, it awaits its retry although steps may be open. */
-function suspensionOf({ journal, delivered_ms, now_ms }) {
-  const lastFailure = journal?.errors.at(-1);
-  return lastFailure?.at_ms >= delivered_ms ? "" : waitsOf(journal?.steps, now_ms);
+/** Whether the last delivery of a delayed job has failed. It then awaits its retry, although steps may be open. */
+function hasLastDeliveryFailed({ journal, delivered_ms, until_ms }) {
+  const failedMs = journal.errors.at(-1)?.at_ms ?? -Infinity;
+  if (failedMs !== delivered_ms) return failedMs > delivered_ms;
+  // Within one millisecond, either may have come first. A suspended job is due when one of its steps is.
+  const setsDueTime = (step) => (step.until_ms ? step.until_ms === until_ms : until_ms - delivered_ms >= DELAY_MS_MAX);
+  return !journal.steps.filter(isOpen).some(setsDueTime);
+}
+
+/** Sentences about the steps that a job is suspended in. */
+function suspensionOf(job) {
+  return job.journal && !hasLastDeliveryFailed(job) ? waitsOf(job.journal.steps, job.now_ms) : "";
 }
 
 function whereIs(job, isRetried) {
