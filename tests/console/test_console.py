@@ -407,11 +407,11 @@ def test_axes_of_counts_have_whole_numbers(page: Page) -> None:
 
 def test_topic_list_shows_the_rate_of_finished_jobs(page: Page, node: NodeProcess) -> None:
     def finish_job_and_read_rate() -> bool:
-        node.ok("/queue/publish", topic="busy", data=1)
-        node.ok("/queue/ack", topic="busy", receipt=node.ok("/queue/consume", topic="busy")["receipt"])
-        return float(page.get_by_role("row", name="busy").locator('[data-title="Done/s"]').inner_text()) > 0
+        node.ok("/queue/publish", topic="finishing", data=1)
+        node.ok("/queue/ack", topic="finishing", receipt=node.ok("/queue/consume", topic="finishing")["receipt"])
+        return float(page.get_by_role("row", name="finishing").locator('[data-title="Done/s"]').inner_text()) > 0
 
-    node.ok("/queue/settings", topic="busy", max_length=10)  # so that it is listed while it is empty
+    node.ok("/queue/settings", topic="finishing", max_length=10)  # so that it is listed while it is empty
     open_page(page, "topics")
     wait_until(finish_job_and_read_rate, "a rate above 0")
 
