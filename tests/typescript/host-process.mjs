@@ -9,15 +9,19 @@ import { Reject } from "simpul";
 
 import { advanceLeases, block, client, KEEP, mockWorker, shorten, until } from "./helpers.mjs";
 
-test("a worker warns during next build, and not in a running server", async (t) => {
+test("a worker takes no job during next build, but does in a running server", async (t) => {
   t.after(() => delete process.env.NEXT_PHASE);
   const { sp, log } = client(t);
-  for (const phase of ["server", "build", "build"]) {
-    process.env.NEXT_PHASE = `phase-production-${phase}`;
-    sp.tasks(phase).worker({});
-  }
-  assert.equal(log.warnings.length, 1);
-  assert.match(log.warnings[0], /worker for build has started during `next build`/);
+  const topic = sp.topic(`next ${process.pid}`);
+  await topic.publish(1);
+
+  process.env.NEXT_PHASE = "phase-production-build";
+  assert.deepEqual(topic.worker(assert.fail).health().problems, ["stopped"]);
+
+  process.env.NEXT_PHASE = "phase-production-server";
+  const worker = topic.worker(() => {});
+  const [message] = await once(worker, "completed");
+  assert.deepEqual([message.attempt, log.warnings], [1, []]);
 });
 
 test("a worker runs with signals that are not Node's, and without a global TextEncoder, as in jsdom", async (t) => {

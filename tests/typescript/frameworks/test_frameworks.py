@@ -17,7 +17,6 @@ pytestmark = [pytest.mark.release, pytest.mark.timeout(900)]  # one test may ins
 
 WORKER, RELOADING_WORKER = (row["command"] for row in table(GUIDE.section("Next.js")))
 TSC = "tsc --strict --skipLibCheck --module nodenext --target es2023 --types node"
-BUILD_WARNING = "has started during `next build`"
 
 
 @pytest.fixture(scope="module")
@@ -78,18 +77,16 @@ class TestNext:
 
     @pytest.fixture(scope="class")
     @classmethod
-    def build(cls, app, sp) -> tuple[str, list[str]]:
-        """The log of `next build`, and the states in which it left the jobs that were queued."""
+    def build(cls, app, sp) -> list[str]:
+        """The states in which `next build` left the jobs that were queued."""
         jobs = [enqueue_welcome(sp, "queued") for _ in range(6)]
-        log = app.run("next build")
+        app.run("next build")
         states = [job.status().state for job in jobs]
         sp.topic("mails").purge()
-        return log, states
+        return states
 
-    def test_build_runs_no_queued_job_and_does_not_warn(self, build) -> None:
-        log, states = build
-        assert states == ["ready"] * 6
-        assert BUILD_WARNING not in log
+    def test_build_runs_no_queued_job(self, build) -> None:
+        assert build == ["ready"] * 6
 
     @pytest.mark.usefixtures("build")
     def test_jobs_get_their_own_arguments_and_no_visitors_cookies(self, app, sp) -> None:
@@ -155,7 +152,7 @@ class TestNext:
             mailer.write_text(original)
 
 
-def test_next_build_warns_of_a_worker_that_a_route_starts(url) -> None:
+def test_worker_that_a_route_starts_takes_no_job_during_next_build(url, sp) -> None:
     route = """
         import { Simpul } from "simpul";
         new Simpul().tasks("in-route").worker({ send() {} });
@@ -163,7 +160,10 @@ def test_next_build_warns_of_a_worker_that_a_route_starts(url) -> None:
     """
     with project("next", url) as app:
         app.write("app/route.js", route)
-        assert BUILD_WARNING in app.run("next build")
+        topic = sp.topic("in-route")
+        topic.publish({"task": "send"})
+        app.run("next build")
+        assert [message.attempts for message in topic.peek()] == [0]
 
 
 class TestNest:

@@ -9,15 +9,6 @@ export class StartChecks {
 
   constructor(private readonly transport: Transport) {}
 
-  /** `next build` imports every route, and so starts the workers that their modules create. */
-  warnIfBuilding({ topic }: Source): void {
-    if (process.env.NEXT_PHASE !== "phase-production-build") return;
-    this.transport.log.warnOnce(
-      `A worker for ${topic} has started during \`next build\`, so the build takes real jobs and may exit while they ` +
-        "run. Start workers in a separate process, and let routes only enqueue.",
-    );
-  }
-
   /** Warns if the default of a worker overrides a value that is stored for the topic. */
   async compareVisibility(source: Source, signal: AbortSignal): Promise<void> {
     const storedMs = (await this.storedSettings(source, signal))?.visibility_ms;
