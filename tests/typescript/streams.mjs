@@ -304,20 +304,30 @@ function readAsNodeStream(items, error) {
   };
 }
 
-for (const [kind, warning] of [
-  ["worker", /needs `keepMs`/],
-  ["bulkWorker", /belongs to one message/],
-]) {
-  test(`a ${kind} whose message has no stream completes it with one warning`, async (t) => {
-    const { sp, log } = client(t);
-    const topic = sp.topic(`no stream ${kind} ${process.pid}`);
-    await topic.publish(1);
-    const worker = topic[kind](() => range(2).forEach(currentJob().emit));
-    await once(worker, "completed");
-    assert.equal(log.warnings.length, 1);
-    assert.match(log.warnings[0], warning);
+test("a worker whose message has no stream completes it with one warning", async (t) => {
+  const { sp, log } = client(t);
+  const topic = sp.topic(`no stream ${process.pid}`);
+  await topic.publish(1);
+  const worker = topic.worker(() => range(2).forEach(currentJob().emit));
+  await once(worker, "completed");
+  assert.equal(log.warnings.length, 1);
+  assert.match(log.warnings[0], /needs `keepMs`/);
+});
+
+test("emit throws in a bulk worker", async (t) => {
+  const topic = client(t).sp.topic(`bulk stream ${process.pid}`);
+  await topic.publish(1);
+  let thrown;
+  const worker = topic.bulkWorker(() => {
+    try {
+      currentJob().emit(1);
+    } catch (error) {
+      thrown = error;
+    }
   });
-}
+  await once(worker, "completed");
+  assert.match(String(thrown), /TypeError: A bulk worker has no .*stream/);
+});
 
 for (const [resource, concurrency, key, warning] of [
   ["slot", 1, undefined, /every slot of its worker/],
