@@ -410,12 +410,17 @@ test("a schedule that has ended is not sent again each time that Redis is emptie
   assert.equal(sent("ended"), 2);
 });
 
-test("a cron step that is larger than its field causes one warning", async (t) => {
+test("a cron step that is larger than its field is refused before anything is stored", async (t) => {
   const { sp, log } = client(t);
-  for (const cron of ["*/60 * * * *", "*/90 * * * *", "*/90 * * * *"])
-    await sp.topic("long-step").schedule("sync", 1, { cron, paused: true });
-  assert.equal(log.warnings.length, 1);
-  assert.match(log.warnings[0], /sync of long-step.*90.*everyMs/);
+  const topic = sp.topic(`long step ${process.pid}`);
+  const schedule = (cron) => topic.schedule("sync", 1, { cron, paused: true });
+  for (const cron of ["*/90 * * * *", " 0  0-23/36 * * *", "0 0 1/45 * *", "0 0 1 */18 *", "0 0 * * mon/14"])
+    await assert.rejects(schedule(cron), /RangeError: cron: the step \S+ matches only .*everyMs/);
+  await assert.rejects(schedule("0 */30 * * * *"), { code: "field_invalid" });
+  assert.deepEqual(await topic.schedules(), []);
+
+  for (const cron of ["*/60 */24 * * *", "0 0 */100,1-7 * MON", "0 0 */100, 1-7 * MON"]) await schedule(cron);
+  assert.deepEqual(log.warnings, []);
 });
 
 test("a proxy that closes /cluster/emptied causes a warning", async (t) => {

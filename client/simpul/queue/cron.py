@@ -48,7 +48,10 @@ def step_warning(cron: str) -> str | None:
 
     A list gets none, because `*/100,1-7` is a known way to require both the day of month and the day of week.
     """
-    for field, name, (values, _) in zip(cron.split(), _FIELD_NAMES, _FIELDS, strict=False):
+    fields = cron.split()
+    if len(fields) != len(_FIELDS):
+        return None
+    for field, name, (values, _) in zip(fields, _FIELD_NAMES, _FIELDS, strict=True):
         step = _STEP.fullmatch(field)
         if step and int(step[1]) > len(values):
             return (
@@ -57,6 +60,12 @@ def step_warning(cron: str) -> str | None:
                 "(`every_ms` over HTTP, `everyMs` in TypeScript)."
             )
     return None
+
+
+def refuse_oversized_step(cron: object) -> None:
+    """Raises ValueError for a new schedule with such a step. Nodes accept it, so that stored ones can be imported."""
+    if isinstance(cron, str) and (problem := step_warning(normalised(cron))):
+        raise ValueError(problem)
 
 
 def _unwrapped(term: str, values: range, names: list[str]) -> str:

@@ -20,7 +20,7 @@ from simpul.common.payload.values import notes_of
 from simpul.common.seconds import to_ms
 from simpul.common.warn_once import warn_once
 from simpul.errors import FieldInvalid, ScopeMissing
-from simpul.queue.cron import normalised
+from simpul.queue.cron import normalised, refuse_oversized_step
 from simpul.transport.call import Call, Flow, call, read
 from simpul.transport.non_finite import require_finite
 from simpul.transport.request_id import new_request_id
@@ -80,6 +80,7 @@ def of_task(
     for name, text in {"cron": cron, "time_zone": time_zone}.items():
         if not isinstance(text, str | None):
             raise TypeError(f"{name}: {text!r} is not a string")
+    refuse_oversized_step(cron)
     if every is not None and to_ms(every) <= 0:
         raise ValueError(f"every: {every:g} is not above 0 seconds")
     options = {"missed": None if missed is None else _missed_policy(missed), "coalesce": coalesce or None}
@@ -109,6 +110,7 @@ def request(
     coalesce: bool = False,
 ) -> ScheduleRequest:
     require_finite("priority", priority)
+    refuse_oversized_step(cron)
     return ScheduleRequest(
         topic=topic,
         name=name,

@@ -335,12 +335,10 @@ def test_purge_reports_what_is_left_in_other_states(queue, sp: Simpul, name: Nam
     assert (done.stdout, done.stderr) == ("1\n", "")
 
 
-def test_client_and_commands_warn_of_a_cron_step_larger_than_its_field(
-    queue, sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture
-) -> None:
+def test_stored_cron_step_larger_than_its_field_is_imported_and_reported(queue, sp: Simpul, nodes, name: Name) -> None:
     topic = sp.topic(name())
-    topic.schedule("hourly", 1, cron="*/60 * * * *", paused=True)
-    topic.schedule("sync", 1, cron="*/90 * * * *", paused=True)
+    for schedule, cron in {"hourly": "*/60 * * * *", "sync": "*/90 * * * *"}.items():
+        nodes[0].ok("/queue/schedule", topic=topic.name, name=schedule, data=1, cron=cron, paused=True)
     imported = queue("import", name(), said=queue("export", topic.name).stdout)
-    for text in (caplog.text, queue("schedules", topic.name).stderr, imported.stderr):
+    for text in (queue("schedules", topic.name).stderr, imported.stderr):
         assert re.findall(r"schedule (\w+).*`every`", text) == ["sync"]

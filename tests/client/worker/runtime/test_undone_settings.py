@@ -5,6 +5,7 @@ import time
 
 import pytest
 from simpul import Simpul, SimpulError, current_job
+from simpul.errors import FieldInvalid
 from simpul.queue import schedules
 from simpul.worker import task_schedules
 
@@ -138,9 +139,25 @@ def test_decorator_refuses_invalid_schedule_options(sp, options, problem):
         sp.task("checks", **options)
 
 
-def test_decorator_warns_that_ticks_of_a_subscription_do_not_coalesce(sp, caplog):
-    sp.task(sp.topic("checks", subscription="audit"), every=60, coalesce=True)(noop)
-    assert "coalesce has no effect" in caplog.text
+def test_decorator_refuses_to_coalesce_the_ticks_of_a_subscription(sp):
+    with pytest.raises(ValueError, match="coalesce has no effect"):
+        sp.task(sp.topic("checks", subscription="audit"), every=60, coalesce=True)
+
+
+@pytest.mark.parametrize(
+    "cron", ["*/90 * * * *", " 0  0-23/36 * * *", "0 0 1/45 * *", "0 0 1 */18 *", "0 0 * * mon/14"]
+)
+def test_cron_step_larger_than_its_field_is_refused_before_anything_is_stored(sp, cron):
+    with pytest.raises(ValueError, match=r"matches only its first value.*`every`"):
+        sp.task("checks", cron=cron)
+    with pytest.raises(ValueError, match=r"matches only its first value.*`every`"):
+        sp.topic("checks").schedule("sync", 1, cron=cron)
+    assert sp.topic("checks").schedules() == []
+
+
+def test_cron_with_seconds_is_refused_for_its_fields_and_not_for_a_step(sp):
+    with pytest.raises(FieldInvalid, match="cannot be read"):
+        sp.topic("checks").schedule("sync", 1, cron="0 */30 * * * *")
 
 
 async def start_worker(url, **options):
