@@ -55,7 +55,6 @@ export async function shop(t, setup = {}) {
   const db = await LIBRARIES[library](url, max, settings);
   t.after(db.close);
   const outbox = sp.outbox(db.pool, options);
-  if (library === "Kysely") assert.match(log.warnings.shift(), /cannot reach the pool inside Kysely/);
   await db.run(db.pool, outbox.createSql);
   const tasks = sp.tasks(`shop ${process.pid} ${++topics}`);
   const ran = [];

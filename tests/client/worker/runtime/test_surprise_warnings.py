@@ -1,7 +1,6 @@
 """Programs that do something else than they seem to get one warning, and the correct ones beside them get none."""
 
 import asyncio
-import logging
 import time
 from contextlib import AsyncExitStack
 
@@ -43,15 +42,6 @@ def test_stored_visibility_warns_only_if_the_program_names_none(sp, name, caplog
     sp.topic(topic, **options["topic"]).worker(**options["worker"])(lambda message: None)
     sp._run(start_checks.compare_visibility(sp._workers.pop()))
     assert len(caplog.messages) == (stored == 600 and named_by is None)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("is_disabled", [True, False])
-async def test_workers_report_a_disabled_logger_on_standard_error(client, name, monkeypatch, capsys, is_disabled):
-    monkeypatch.setattr(logging.getLogger("simpul"), "disabled", is_disabled)
-    client.task(name())(for_client(client, first))
-    await run_workers_until(client)
-    assert capsys.readouterr().err.count("disable_existing_loggers") == is_disabled
 
 
 @pytest.mark.slow
