@@ -1,4 +1,4 @@
-"""Warns of tasks that declare different settings for one topic, which can have only one value of each."""
+"""Refuses tasks that declare different settings for one topic, which can have only one value of each."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from typing import Any
 from weakref import WeakKeyDictionary
 
 from simpul.api_types import TOPIC_DEFAULTS
-from simpul.common.warn_once import warn_once
 from simpul.queue.message import Source
 from simpul.queue.task_retries import TaskRetries
 from simpul.queue.topic_settings import FIELDS
@@ -23,36 +22,30 @@ class TaskSettings:
     them, for example in a test."""
 
     def __init__(self) -> None:
-        self._declared: dict[tuple[str, str | None, str], dict[str, str]] = {}
-        """By topic, subscription and setting: the argument that each task declares."""
+        self._declared: dict[tuple[str, str | None], dict[str, dict[str, str]]] = {}
+        """By topic and subscription, and then by setting: the argument that each task declares."""
 
     def add_topic(self, topic: Source, fields: _Fields) -> None:
         _of_topic_objects[topic] = fields
 
-    def add_task(self, topic: Source, task: str, in_force: _Fields) -> None:
+    def add_task(self, topic: Source, task: str) -> None:
+        """Raises ValueError if another task of the topic has declared another value for a setting."""
         fields = _of_topic_objects.get(topic, {})
-        for setting, field in FIELDS.items():
-            subject = topic.name, topic.subscription, setting
-            self._declared.get(subject, {}).pop(task, None)  # a notebook may define a task again
-            if field not in fields:
-                continue
-            arguments = self._declared.setdefault(subject, {})
-            argument = arguments[task] = _as_argument(setting, fields)
-            # All tasks agree until the only warning is logged, so the first stands for the others.
-            first_task, first_argument = next(iter(arguments.items()))
-            if argument != first_argument:
-                warn_once(
-                    subject,
-                    "The tasks of %r share its settings, so all get %s, although %r declares %s and %r declares %s. "
-                    "%s, or declare the same value for both.",
-                    topic.name,
-                    _as_argument(setting, in_force),
-                    first_task,
-                    first_argument,
-                    task,
-                    argument,
-                    _advice(setting),
+        own = {setting: _as_argument(setting, fields) for setting, field in FIELDS.items() if field in fields}
+        by_setting = self._declared.setdefault((topic.name, topic.subscription), {})
+        for setting, argument in own.items():
+            # The other tasks agree, so the first stands for all.
+            others = (item for item in by_setting.get(setting, {}).items() if item[0] != task)
+            other_task, other_argument = next(others, (task, argument))
+            if other_argument != argument:
+                raise ValueError(
+                    f"The tasks of {topic.name!r} share its settings, but {other_task!r} declares {other_argument} and "
+                    f"{task!r} declares {argument}. {_advice(setting)}, or declare the same value for both."
                 )
+        for arguments in by_setting.values():
+            arguments.pop(task, None)  # a notebook may define a task again
+        for setting, argument in own.items():
+            by_setting.setdefault(setting, {})[task] = argument
 
 
 def _advice(setting: str) -> str:

@@ -27,19 +27,18 @@ def noop():
 
 
 @pytest.mark.parametrize("setting", ["max_deliveries", "backoff"])
-def test_tasks_that_disagree_on_a_setting_warn_once_with_both_values(sp, caplog, setting):
+def test_task_that_disagrees_on_a_setting_is_refused_and_not_registered(sp, setting):
     careful, patient = sp.topic("shop", **{setting: 1}), sp.topic("shop", **{setting: 4})
     sp.task(patient, name="mail")(noop)
-    sp.task(careful, name="charge")(noop).enqueue()
-    sp.task(careful, name="refund")(noop)
-    (warning,) = caplog.messages
-    assert f"'mail' declares {setting}=4 and 'charge' declares {setting}=1" in warning
-    assert f"all get {setting}=4" in warning
-    assert f"task(topic, {setting}=...)" in warning
-    assert careful.status().settings[setting] == 4
+    with pytest.raises(ValueError, match=f"'mail' declares {setting}=4 and 'charge' declares {setting}=1") as refusal:
+        sp.task(careful, name="charge")(noop)
+    assert f"task(topic, {setting}=...)" in str(refusal.value)
+
+    sp.task(patient, name="charge", **{setting: 1})(noop).enqueue()
+    assert patient.status().settings[setting] == 4
 
 
-def test_tasks_that_agree_and_overrides_without_a_task_do_not_warn(sp, caplog, monkeypatch):
+def test_tasks_that_agree_and_overrides_without_a_task_are_accepted(sp, caplog, monkeypatch):
     sp.task(sp.topic("shop", max_deliveries=5), name="a")(noop)
     sp.task(sp.topic("shop", max_deliveries=None, backoff=2), name="b")(noop)
     sp.topic("shop", max_deliveries=1)
