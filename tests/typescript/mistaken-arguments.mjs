@@ -68,6 +68,12 @@ for (const [title, flag, call] of [
   });
 }
 
+for (const options of [{ stopAfter: 1000 }, { timeout: 5000 }, { timeoutMs: "5s" }, 5000]) {
+  test(`runWorkers refuses the options ${JSON.stringify(options)}`, async (t) => {
+    await assert.rejects(runAndClose(client(t).sp, randomUUID(), options), TypeError);
+  });
+}
+
 function runAndClose(sp, topic, options) {
   sp.topic(topic).worker(assert.fail);
   return Promise.all([sp.runWorkers(options), sp.close()]);
