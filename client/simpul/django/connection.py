@@ -43,8 +43,7 @@ def options_of(given: Mapping[str, Any] | None, defaults: Mapping[str, Any]) -> 
 
 def parse_setting(name: str, value: Any, default: Any) -> Any:
     """Settings often come from the environment, as strings. An empty one stands for the default."""
-    if name != "timeout":  # the client warns of a long timeout unless that is a timedelta
-        value = to_seconds(value)
+    value = to_seconds(value)
     if name == "local_cache" and isinstance(value, str) and re.fullmatch(r"\d*", value.strip()):
         return int(value.strip() or default)
     if not isinstance(value, str) or not (name in _TIMES or isinstance(default, bool)):
