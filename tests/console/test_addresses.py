@@ -1,12 +1,16 @@
 """Every address gives a page, and every name can be opened."""
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Browser, Page, expect
 
 from tests.console.helpers import open_page
 from tests.harness.support import NodeProcess
 
 pytestmark = pytest.mark.slow
+CHANGE_ADDRESS_AFTER_FIRST_RENDER = """addEventListener("DOMContentLoaded", () => {
+  history.replaceState(null, "", "#/audit");
+  dispatchEvent(new HashChangeEvent("hashchange"));
+})"""
 
 
 @pytest.mark.parametrize("name", ["100%", "%E0%A4", "50%25%"])
@@ -24,9 +28,16 @@ def test_manual_opens_at_an_anchor_with_an_invalid_escape(page: Page) -> None:
 
 @pytest.mark.parametrize("name", [".", "..", "a/../b"])
 def test_names_that_look_like_relative_paths_can_be_opened(page: Page, node: NodeProcess, name: str) -> None:
-    node.ok("/lock/acquire", resource=name, owner="dora")
+    node.ok("/lock/acquire", resource=name, owner="dora", ttl_ms=600_000)
     node.ok("/queue/publish", topic=name, data=1)
     open_page(page, "locks", name)
     expect(page.get_by_role("region", name="Holders")).to_contain_text("dora")
     open_page(page, "topics", name)
     expect(page.get_by_role("link", name="Ready")).to_have_text("Ready 1")
+
+
+def test_address_that_changes_before_the_first_paint_opens_its_page(browser: Browser, node: NodeProcess) -> None:
+    with browser.new_page(base_url=node.url) as page:
+        page.add_init_script(CHANGE_ADDRESS_AFTER_FIRST_RENDER)
+        page.goto("/")
+        expect(page.get_by_role("heading", level=1)).to_have_text("Audit")

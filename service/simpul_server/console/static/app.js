@@ -1,6 +1,6 @@
 // The console: a client of the API, served by every node at its root.
 
-import { html, render, useEffect, useState } from "./vendor/htm-preact.js";
+import { html, render, useLayoutEffect, useState } from "./vendor/htm-preact.js";
 import { BASE } from "./base-url.js";
 import { key, needsKey } from "./api.js";
 import { Banner } from "./banner.js";
@@ -63,7 +63,8 @@ function KeyForm() {
 function Console() {
   const [{ page, names }, setPlace] = useState(place);
   const [isPaused, setPaused] = useState(live.isPaused);
-  useEffect(() => {
+  // An ordinary effect runs after the first paint, and would miss a change of the address before it.
+  useLayoutEffect(() => {
     const onMove = () => {
       setPlace(place());
       document.querySelector("main").focus();
