@@ -1,7 +1,7 @@
 """The page of a lock."""
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page, Route, expect
 
 from tests.console.helpers import lock_waiter, open_page
 from tests.harness.support import NodeProcess, wait_until
@@ -35,3 +35,34 @@ def test_long_owners_are_shown_whole_in_wide_and_narrow_windows(page: Page, node
                 cell = page.get_by_role("region", name=table).locator('[data-title="Owner"]').last
                 expect(cell).to_have_text(owner)
                 assert cell.evaluate(FITS_ITS_TABLE), (width, table)
+
+
+def test_history_has_each_event_once_that_happens_while_the_page_connects(page: Page, node: NodeProcess) -> None:
+    stream, history = "**/events?lock=*", "**/lock/gate?history=*"
+
+    def hold_briefly(owner: str) -> None:
+        node.ok("/lock/acquire", resource="gate", owner=owner, ttl_ms=600_000)
+        node.ok("/lock/release", resource="gate", owner=owner)
+
+    def before_history(route: Route) -> None:
+        hold_briefly("in stream and history")
+        route.continue_()
+
+    def before_stream(route: Route) -> None:
+        hold_briefly("before stream")
+        page.route(history, before_history, times=1)
+        route.continue_()
+
+    with page.expect_response(stream):  # from now on, events are recorded
+        open_page(page, "locks", "gate")
+    open_page(page, "audit")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Audit")
+    page.route(stream, before_stream, times=1)
+    try:
+        open_page(page, "locks", "gate")
+        owners = page.get_by_role("region", name="History").locator('[data-title="Owner"]')
+        expect(owners.first).to_have_text("in stream and history")
+        hold_briefly("last")
+        expect(owners).to_have_text(["last"] * 2 + ["in stream and history"] * 2 + ["before stream"] * 2)
+    finally:
+        page.unroute_all(behavior="ignoreErrors")

@@ -165,7 +165,7 @@ export async function post(path, body) {
   return bodyOf(await (body.request_id ? exchange : read)(path, { method: "POST", body: stringify(body) }));
 }
 
-/** Calls `onEvent(name, data)` for each event until the node or `signal` ends the stream. EventSource cannot send a key. */
+/** Awaits `onEvent(name, data)` for each event until the node or `signal` ends the stream. EventSource cannot send a key. */
 export async function follow(path, onEvent, signal) {
   const silence = new AbortController();
   const limit = AbortSignal.any([abandonment.signal, silence.signal, signal]);
@@ -177,16 +177,21 @@ export async function follow(path, onEvent, signal) {
   if (!response.ok) return bodyOf({ response, text: await withinLimit(readBody(response.text(), limit)) });
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let text = "";
-  for (;;) {
-    const { value, done } = await withinLimit(readBody(reader.read(), limit));
-    if (done) return undefined;
-    text += value;
-    const blocks = text.split("\n\n");
-    text = blocks.pop();
-    for (const block of blocks) {
-      const fields = Object.fromEntries(block.split("\n").map((line) => line.split(/: ?(.*)/s, 2)));
-      if (fields.event) onEvent(fields.event, parse(fields.data));
+  try {
+    for (;;) {
+      const { value, done } = await withinLimit(readBody(reader.read(), limit));
+      if (done) return undefined;
+      text += value;
+      const blocks = text.split("\n\n");
+      text = blocks.pop();
+      for (const block of blocks) {
+        const fields = Object.fromEntries(block.split("\n").map((line) => line.split(/: ?(.*)/s, 2)));
+        if (fields.event) await onEvent(fields.event, parse(fields.data));
+      }
     }
+  } finally {
+    // Closes the connection if `onEvent` has thrown. It rejects if the stream has already failed.
+    reader.cancel().catch(() => {});
   }
 }
 
