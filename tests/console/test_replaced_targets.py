@@ -78,13 +78,16 @@ def test_overwritten_value_is_not_invalidated(page: Page, node: NodeProcess) -> 
     expect(page.locator(".found")).to_contain_text("another")
 
 
-def test_letter_that_died_again_of_another_error_is_not_removed_with_its_old_group(
-    page: Page, node: NodeProcess
+@pytest.mark.parametrize("label", ["Remove group", "Redrive group"])
+def test_action_on_a_group_leaves_a_letter_that_died_again_of_another_error(
+    page: Page, node: NodeProcess, label: str
 ) -> None:
-    add_dead_letters(node, "regrouped", "no ink")
-    open_page(page, "topics", "regrouped", "dead")
-    with refused(page, "Remove group"):
-        node.ok("/queue/redrive", topic="regrouped")
-        receipt = node.ok("/queue/consume", topic="regrouped")["receipt"]
-        node.ok("/queue/bury", topic="regrouped", receipt=receipt, error="no paper")
-    assert node.ok("/queue/find", topic="regrouped", id="failed-0")["error"] == "no paper"
+    topic = f"regrouped {label}"
+    add_dead_letters(node, topic, "no ink")
+    open_page(page, "topics", topic, "dead")
+    with refused(page, label):
+        node.ok("/queue/redrive", topic=topic)
+        receipt = node.ok("/queue/consume", topic=topic)["receipt"]
+        node.ok("/queue/bury", topic=topic, receipt=receipt, error="no paper")
+    letter = node.ok("/queue/find", topic=topic, id="failed-0")
+    assert (letter["state"], letter["error"]) == ("dead", "no paper")

@@ -24,7 +24,7 @@ function moveFocusToList(button) {
 }
 
 async function attempt({ check, run, requests }, values) {
-  await check?.();
+  await check?.({ isRepeat: requests.hasUnknownOutcome });
   return run(values, requests.beginAttempt());
 }
 
@@ -32,6 +32,7 @@ async function attempt({ check, run, requests }, values) {
  * A button with a confirmation dialog. `fields` are names and labels of required inputs, and `children` are other inputs.
  * `run` gets their values and a `post` that is safe to repeat, and returns a sentence.
  * `check` runs before each attempt, and throws if the target is no longer the one that was shown.
+ * Its `isRepeat` is true if an earlier attempt got no response, and so may have changed the target itself.
  * An open dialog keeps the `label`, `question`, `check` and `run` with which it was opened, whatever the page loads meanwhile.
  */
 export function Action({ label, question, fields = [], children, danger = false, disabled = false, canConfirm = true, check, run, onDone }) {

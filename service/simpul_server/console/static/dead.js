@@ -27,12 +27,15 @@ function ForGroup({ about, group, onDone }) {
   const isListed = group.ids.length === group.count;
   const which = isListed ? { ...about, ids: group.ids.toReversed() } : { ...about, group: group.group };
   const later = isListed ? "" : " Any that have joined the group since may be included.";
+  const check = () => isListed && checkGroup(about, group);
+  // The letters of a redrive whose response was lost may have been delivered again because of it.
+  const checkRedrive = ({ isRepeat }) => !isRepeat && check();
   const remove = (_, post) => purge(post, { ...which, state: "dead" }, group.count);
   const them = `${plural(group.count, "dead letter")} with errors like “${(group.error || group.reason).slice(0, NAME_CHARS_MAX)}”`;
   return html`<div class="actions">
     <${Link} class="button" to=${pathOfJob(about, group.ids[0])}>See one<//>
-    <${Redrive} label="Redrive group" question=${`Deliver ${them} again?${later}`} which=${which} most=${group.count} onDone=${onDone} />
-    <${Action} label="Remove group" danger question=${`Remove ${them} permanently?${later}`} check=${isListed ? () => checkGroup(about, group) : undefined} run=${remove} onDone=${onDone} />
+    <${Redrive} label="Redrive group" question=${`Deliver ${them} again?${later}`} which=${which} most=${group.count} check=${checkRedrive} onDone=${onDone} />
+    <${Action} label="Remove group" danger question=${`Remove ${them} permanently?${later}`} check=${check} run=${remove} onDone=${onDone} />
   </div>`;
 }
 

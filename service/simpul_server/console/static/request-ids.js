@@ -39,6 +39,11 @@ export class DialogRequests {
   #succeeded = [];
   #ids = new Map();
 
+  /** Whether a request of this dialog may have taken effect without a response. Adding requests are not counted. */
+  get hasUnknownOutcome() {
+    return this.#ids.size > 0;
+  }
+
   /** The `post` for one attempt. It replays the responses of earlier attempts, so the action continues at the request that failed. */
   beginAttempt() {
     let position = 0;
