@@ -9,6 +9,14 @@ from playwright.sync_api import Page, expect
 from tests.console.helpers import HOUR_MS, add_dead_letters, confirm, open_page, ready_count, start
 from tests.harness.support import NodeProcess
 
+STAYS_BEFORE_AND_AFTER_CLICK = """async (button) => {
+  const { mustStay } = await import("/console/live.js");
+  const before = mustStay();
+  button.click();
+  await Promise.resolve(); // Preact renders in a microtask
+  return [before, mustStay()];
+}"""
+
 
 @contextmanager
 def refused(page: Page, label: str) -> Iterator[None]:
@@ -91,3 +99,8 @@ def test_action_on_a_group_leaves_a_letter_that_died_again_of_another_error(
         node.ok("/queue/bury", topic=topic, receipt=receipt, error="no paper")
     letter = node.ok("/queue/find", topic=topic, id="failed-0")
     assert (letter["state"], letter["error"]) == ("dead", "no paper")
+
+
+def test_page_stops_updating_before_a_dialog_is_painted(page: Page) -> None:
+    open_page(page, "caches")
+    assert page.get_by_role("button", name="Invalidate by tag").evaluate(STAYS_BEFORE_AND_AFTER_CLICK) == [False, True]

@@ -9,8 +9,8 @@ const TICK_MS = 1000;
 /** Whether live updates are paused. */
 export const live = { isPaused: false };
 export const isResting = () => live.isPaused || document.hidden;
-// The data behind an open confirmation dialog must not change.
-export const mustStay = () => isResting() || document.querySelector("dialog[open]") !== null;
+// The data behind a confirmation dialog must not change. A dialog exists from the click on, but opens only after the next paint.
+export const mustStay = () => isResting() || document.querySelector("dialog") !== null;
 export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** The parts of the present page. */
