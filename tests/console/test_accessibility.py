@@ -94,7 +94,7 @@ def test_now_page_with_a_warning_has_no_axe_violations(device: Page, axe: str) -
 def test_banner_has_no_axe_violations(device: Page, axe: str) -> None:
     fault = {"concerns": ["locks"], "detail": "There is no leader.", "action": "Start n2.", "page": "docs/index.md"}
     with changed_response(device, "**/cluster", wrong=[fault]):
-        expect(device.get_by_role("alert")).to_contain_text("There is no leader.")
+        expect(device.get_by_role("region", name="Health").get_by_role("alert")).to_contain_text("There is no leader.")
         assert violations(device, axe) == []
 
 

@@ -36,7 +36,8 @@ def page(browser: Browser, protected_node: NodeProcess) -> Iterator[Page]:
     with browser.new_page(base_url=protected_node.url) as page:
         page.goto("/")
         page.get_by_label("API key").fill(f"simpul_{key['key_id']}_{SECRET}")
-        page.get_by_role("button", name="Use", exact=True).click()
+        with page.expect_event("load"):
+            page.get_by_role("button", name="Use", exact=True).click()
         yield page
 
 

@@ -118,6 +118,7 @@ def test_every_page_reports_a_stopped_node_once_without_loading(page: Page, node
 )
 def test_parts_that_are_seldom_loaded_recover(page: Page, names: tuple[str, ...], text: str) -> None:
     open_page(page, "audit")
+    expect(page.get_by_text("Loading…").or_(page.get_by_text(GREEN_LINE))).to_have_count(0)
     page.context.set_offline(True)
     open_page(page, *names)
     expect(page.get_by_role("main")).to_contain_text("could not be loaded")

@@ -24,6 +24,7 @@ def refused(page: Page, label: str) -> Iterator[None]:
     page.get_by_role("button", name=label, exact=True).first.click()
     dialog = page.get_by_role("dialog")
     expect(dialog).to_be_visible()
+    expect(dialog).not_to_contain_text("Checking for")  # the block would make that read fail, with a second alert
     yield
     dialog.get_by_role("button", name=label, exact=True).click()
     expect(dialog.locator("[role=alert], [role=status]")).to_contain_text("since the page showed")
