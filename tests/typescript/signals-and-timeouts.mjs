@@ -50,6 +50,14 @@ for (const place of ["before a wait", "in a step", "after the last wait"]) {
   });
 }
 
+test("a send before a suspended backoff gets a warning, because no replay can refuse it", async (t) => {
+  const { job, log } = await durable(t, async ({ retrying }) => {
+    await job.send("item");
+    await retrying({ backoffMs: HOUR_MS }).step("pay", () => Promise.reject(new Error("down")));
+  });
+  await until(() => /has sent "item" outside a step/.test(log.warnings.join()));
+});
+
 test("the longest name of a signal can be sent and received, under the name that Python derives", async (t) => {
   const name = "ä".repeat(256);
   const { job } = await durable(t, async ({ receive }) => [await receive(name), await receive(name)]);

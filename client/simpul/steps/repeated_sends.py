@@ -22,6 +22,8 @@ class RepeatedSends:
         self._replay_check = replay_check
         self._is_loaded = False
         self._last_pause: str | None = None
+        self._sent: str | None = None
+        """The name of a signal that this run has sent outside of steps."""
 
     def on_loaded(self, stored: RunJournal) -> None:
         pauses = (step.name for step in reversed(stored.steps) if kind_of(step) != "step" and not step.nested)
@@ -38,6 +40,16 @@ class RepeatedSends:
                     f"The job sends {name!r} outside a step and before {self._last_pause!r}, so each replay would send "
                     "that signal again. Call Job.send() inside a step."
                 )
+            )
+        self._sent = name
+
+    def warn_of_send_before_suspension(self) -> None:
+        """`check` cannot recognize a replay that follows a back-off, or a sleep or wait that began before the send."""
+        if self._sent is not None:
+            self._attempt.warn_once(
+                "has sent %r outside a step and is now suspended, so its replay will send that signal again, or fail. "
+                "Call Job.send() inside a step.",
+                self._sent,
             )
 
     def _load(self) -> Flow[None]:

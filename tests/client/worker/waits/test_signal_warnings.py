@@ -141,3 +141,27 @@ def test_retry_of_a_job_without_a_wait_sends_again(sp: SimpulFixture) -> None:
     job = start(sp, shop)
     sp.drain(retry=True)
     assert job.status().state == "done"
+
+
+@pytest.mark.parametrize("is_in_step", [False, True])
+def test_send_before_a_suspended_backoff_warns_unless_it_is_in_a_step(
+    sp: SimpulFixture, caplog: Log, is_in_step: bool
+) -> None:
+    basket = sp.enqueue("baskets", "fill")
+
+    def pay() -> None:
+        raise ConnectionError
+
+    @sp.task(f"shop-{is_in_step}")  # the warning is logged once for each topic and task
+    def shop() -> None:
+        job = current_job()
+        if is_in_step:
+            job.step("add", basket.send, "item")
+        else:
+            basket.send("item")
+        job.retrying(backoff=3600).step("pay", pay)
+
+    job = shop.enqueue()
+    sp.drain()
+    assert job.status().state == "delayed"
+    assert ("has sent 'item' outside a step" in caplog.text) != is_in_step
