@@ -27,7 +27,7 @@ PROGRAMS = {
                 pass
             return "new"
         sp.put(TOPIC, "old", ttl=0.5)
-        sp.get_or_put(TOPIC, outlast_the_old_value, compute=0.001, refresh=True)
+        sp.get_or_put(TOPIC, outlast_the_old_value, compute=0.05, refresh=True)
         assert sp.get(TOPIC, strong=True) == "new"
     """,
     "write during make": """
