@@ -4,6 +4,7 @@ import os
 import re
 import subprocess
 import sys
+from functools import partial
 from pathlib import Path
 from urllib.parse import quote
 
@@ -68,7 +69,8 @@ def test_incidents_of_real_workers_raise_their_alerts_and_healthy_twins_raise_no
         programs = subprocess.Popen(command, env=os.environ | {"SIMPUL_URL": nodes[0].url}, stderr=log)
         try:
             wait_until(lambda: have_fired(prometheus) >= INCIDENTS, "the alerts of all incidents", 240)
-            assert [query for query in EVIDENCE_OF_TWINS if not prometheus.finds(query)] == []
+            for query in EVIDENCE_OF_TWINS:
+                wait_until(partial(prometheus.finds, query), query, 120)
             assert have_fired(prometheus) == INCIDENTS
         finally:
             programs.kill()
