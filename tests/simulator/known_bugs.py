@@ -261,7 +261,7 @@ _in_lua(
     "jobs: a dead member has not failed", job=text('how == "done" and 0', '(how == "done" or how == "buried") and 0')
 )
 _in_lua("jobs: the rate forgets deliveries", rate=text('"rate_log"), count)', '"rate_log"), 1)'))
-_in_lua("jobs: the rate of a key permits one more", rate=text("config.key_rate, 1)", "config.key_rate + 1, 1)"))
+_in_lua("jobs: the rate of a key permits one more", rate=text("window, limit, 1)", "window, limit + 1, 1)"))
 _in_lua("jobs: a time of delivery means now", store=text("< 0 and -delay_ms", "< 0 and 0"))
 _in_lua("key_hold: a suspended job keeps its slot", key_slots=text("Message.release_key_slot(queue, key)", ""))
 _in_lua("key_hold: a woken job takes no slot", key_slots=text("Record.without_key(delivered)", "delivered"))
