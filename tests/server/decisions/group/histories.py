@@ -10,7 +10,6 @@ The invariants have only the exceptions that "What can still be lost" in docs/op
 import argparse
 import re
 import sys
-from collections import deque
 from random import Random
 from typing import NamedTuple
 
@@ -51,20 +50,19 @@ class _Visit(NamedTuple):
 def explore(start: World, most_faults: int, kinds: str = "") -> int:
     """Visits every world that so many faults can lead to, and returns their number. Raises Violation, for a history
     with as few faults as possible. `kinds` is a regular expression for the descriptions of the faults to try."""
-    seen, level = set(), {start: _Visit(start)}
+    # Millions of worlds do not fit in memory. So only their 64-bit hashes are kept, and the search is depth-first.
+    seen, level = set(), [_Visit(start)]
     for fault_count in range(most_faults + 1):
-        pending = deque(visit for world, visit in level.items() if world not in seen)
-        seen.update(level)
-        level = {}
+        pending, level = level, []
         while pending:
-            visit = pending.popleft()
-            for event in (("", visit.world.step), *repairs(visit.world)):
-                if (following := visit.after(event)) and following.world not in seen:
-                    seen.add(following.world)
-                    pending.append(following)
-            for event in faults(visit.world) if fault_count < most_faults else ():
-                if re.search(kinds, event[0]) and (following := visit.after(event)) and following.world not in seen:
-                    level.setdefault(following.world, following)
+            visit = pending.pop()
+            if (fingerprint := hash(visit.world)) in seen:
+                continue
+            seen.add(fingerprint)
+            pending += filter(None, map(visit.after, (("", visit.world.step), *repairs(visit.world))))
+            if fault_count < most_faults:
+                chosen = (event for event in faults(visit.world) if re.search(kinds, event[0]))
+                level += filter(None, map(visit.after, chosen))
     return len(seen)
 
 
