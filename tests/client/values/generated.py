@@ -179,7 +179,7 @@ def observe(value: Any) -> Any:  # noqa: PLR0911 - one for each kind of value
     if isinstance(value, BaseModel):
         return type(value), sorted(value.model_fields_set), observe(dict(value))
     if dataclasses.is_dataclass(value) or isinstance(value, msgspec.Struct):
-        return type(value), [observe(getattr(value, name)) for name in value.__annotations__]
+        return type(value), [observe(getattr(value, name)) for name in type(value).__annotations__]
     if isinstance(value, Mapping):
         return "dict", [observe(pair) for pair in value.items()]
     if isinstance(value, (set, frozenset)):

@@ -78,6 +78,7 @@ class Ways:
         with Session(engine) as session, session.begin(), suppress(TypeError):
             outbox.enqueue(session, self._receive_task.call(value=self._value))
         self._sp.drain()
+        engine.dispose()
 
     def result(self) -> None:
         job = self._make_task.enqueue()
