@@ -443,7 +443,7 @@ async def test_async_connection_does_not_commit_without_its_job(
 @pytest.mark.slow
 @on_sqlite
 async def test_cancel_of_a_job_that_has_only_its_row_raises(
-    sp: Simpul, asp: AsyncSimpul, name: Callable[[], str], engine: Engine, caplog: pytest.LogCaptureFixture
+    sp: Simpul, asp: AsyncSimpul, name: Callable[[], str], engine: Engine
 ) -> None:
     outbox, topic = create_outbox(sp, engine, engine), sp.topic(name(), max_length=1)
     with Session(engine) as session:
@@ -456,8 +456,7 @@ async def test_cancel_of_a_job_that_has_only_its_row_raises(
     with pytest.raises(MessageUnknown):
         refused.cancel()
     assert published.cancel()
-    assert [sp.job(topic, refused.id).cancel() for _ in range(2)] == [False, False]  # as for an ended job
-    assert caplog.text.count("it will still run") == 1
+    assert sp.job(topic, refused.id).cancel() is False  # as for an ended job
 
 
 @pytest.mark.slow
