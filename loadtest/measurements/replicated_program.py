@@ -19,7 +19,6 @@ from loadtest.stage import Stage, new_name, run_from
 from simpul_server.access.credential import Credential
 from tests.harness.network.certificates import make_certificates, settings_of, trusting
 from tests.harness.redis.redis_servers import Watched, watched
-from tests.harness.redis.shipped_redis import AS_SHIPPED
 from tests.harness.support import OWN_FLAVOUR, ROOT, NodeProcess, call, free_port, running, wait_until
 
 PUT = "`put` · redis.asyncio, `SET` and `WAIT`"
@@ -28,6 +27,8 @@ LOCK = "a lock · `SET NX` and a script, each with `WAIT`"
 PUBLISH = "`publish` · `LPUSH` and `WAIT`"
 PUBLISH_ON_JETSTREAM = "`publish` · JetStream"
 STRONG_GET = "strong `get` · `GET`, which does not wait"
+FSYNC_EACH_SECOND = {"appendfsync": "everysec"}
+"""JetStream does not fsync each write, so Redis must not either."""
 
 
 def start_node(stage: Stage, redis: Watched, tree: Path, *, is_secure: bool) -> AsyncSimpul:
@@ -91,7 +92,7 @@ async def on_peers(stage: Stage, redis: Watched) -> AsyncIterator[dict[str, Call
 def measure(stage: Stage) -> Iterator[str]:
     against, seconds = stage.options.against, 0.01 if stage.options.quick else ROUND_S
     other_tree = tree_of(stage, against) if against else None
-    redis = stage.enter_context(watched(stage.folder(), OWN_FLAVOUR, REPLICAS, overrides=AS_SHIPPED))
+    redis = stage.enter_context(watched(stage.folder(), OWN_FLAVOUR, REPLICAS, overrides=FSYNC_EACH_SECOND))
     redis.set_timeout()
     stage.notes.append(f"The first table is measured on {OWN_FLAVOUR.replace('-', ' ').capitalize()}.")
     programs = {"ours": on_simpul(stage, redis, ROOT), "peer": on_peers(stage, redis)}
