@@ -275,6 +275,26 @@ for (const [title, race, ending] of [
   });
 }
 
+for (const [title, call] of Object.entries({
+  steps: (job, name) => job.step(name, () => {}),
+  sleeps: (job, name) => job.sleep(name, 0),
+  "steps after other work": (job, name) => immediate().then(() => job.step(name, () => {})),
+})) {
+  test(`a step that is overtaken by several concurrent ${title} gets one entry`, async (t) => {
+    const [begun, decided] = [gate(), gate()];
+    const { job, steps } = await durable(t, async (job) => {
+      const quote = job.step("quote", () => (begun.open(), decided.opened));
+      await Promise.race([quote, begun.opened.then(() => timer(5))]);
+      await Promise.all(["a", "b", "c"].map((name) => call(job, name)));
+      return job.attempt;
+    });
+    await until(async () => "quote (overtaken 1)" in (await steps()));
+    decided.open();
+    assert.equal(await job.result(), 1);
+    assert.deepEqual(Object.keys(await steps()).sort(), ["a", "b", "c", "quote", "quote (overtaken 1)"]);
+  });
+}
+
 /** Returns whether the step has won. In the first run it loses, and ends when `decided` is opened. */
 function raceOfQuote(job, { begun, decided, stored }) {
   const quote = job.step("quote", () => (begun.open(), decided.opened));

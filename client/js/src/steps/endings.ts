@@ -38,6 +38,8 @@ export class EndingEntries {
   /** For each name, the number of its last call in this run. */
   private readonly lastCalls = new Map<string, number>();
   private callCount = 0;
+  /** The entries that this run has begun to store. The journal learns of one only when its write may start. */
+  private readonly begun = new Set<string>();
   /** New calls wait for it. It stays rejected after an error, because no call may react to an unstored ending. */
   writing: Promise<unknown> | undefined;
 
@@ -72,7 +74,7 @@ export class EndingEntries {
 
   /** Whether any run has begun to store the entry for the step's current call. */
   has(kind: keyof Endings, step: string): boolean {
-    return this.earlier(kind, step) !== undefined || this.journal.isUsed(this.nameOf(kind, step));
+    return this.earlier(kind, step) !== undefined || this.begun.has(this.nameOf(kind, step).toWellFormed());
   }
 
   /** How many entries of this kind earlier runs have stored for the step. */
@@ -95,7 +97,9 @@ export class EndingEntries {
     ending: Endings[Kind],
     number?: number,
   ): void {
-    const writing = Promise.all([this.writing, this.write(call, this.nameOf(kind, step, number), ending)]);
+    const name = this.nameOf(kind, step, number);
+    this.begun.add(name.toWellFormed());
+    const writing = Promise.all([this.writing, this.write(call, name, ending)]);
     this.writing = writing;
     const forget = () => {
       if (this.writing === writing) this.writing = undefined;
