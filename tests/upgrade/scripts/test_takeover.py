@@ -61,7 +61,9 @@ def test_stop_all_upgrade_activates_the_new_scripts_and_keeps_the_data(
     with running([release.install(node) for node in founders(tmp_path, server.url)]) as nodes:
         first, second, last = nodes
         old_scripts = active(first)
-        token = first.ok("/lock/acquire", resource="r", owner="alice", ttl_ms=600_000)["token"]
+        # So long a lease needs a decision of the leader. If that is late, the node tells its caller to try again.
+        acquire = {"resource": "r", "owner": "alice", "ttl_ms": 600_000}
+        token = wait_until(lambda: first.post("/lock/acquire", acquire).json.get("token"), "the lock")
         first.ok("/queue/publish", topic="mail", data="hello")
         first.ok("/cache/put", key="k", value=1)
         last.stop()
