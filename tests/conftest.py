@@ -98,6 +98,12 @@ def anyio_backend() -> str:
     return "asyncio"
 
 
+@pytest.fixture
+def outside_the_checkout(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """For tests of default addresses. In the checkout, `make run` records its own in .simpul."""
+    monkeypatch.chdir(tmp_path)
+
+
 @pytest.fixture(scope="session", autouse=True)
 def _commands_are_generated_once() -> Iterator[None]:
     """Each node generates the functions that call its scripts. The many nodes in this process share them."""

@@ -287,6 +287,7 @@ def test_requests_stay_with_a_node_until_it_fails() -> None:
     assert nodes.choose() == first, "the one that failed first"
 
 
+@pytest.mark.usefixtures("outside_the_checkout")
 def test_addresses_are_given_or_those_of_the_environment(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("SIMPUL_URL", raising=False)
     assert nodes_at(None).urls == ("http://localhost:8001",)
@@ -353,6 +354,7 @@ def test_error_has_the_fields_of_the_response() -> None:
         one.on_response(409, None, msgspec.json.encode({"code": "a_new_code", "retry": "no", "detail": "a_new_code"}))
 
 
+@pytest.mark.usefixtures("outside_the_checkout")
 def test_the_advice_is_about_the_addresses_that_were_asked(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("SIMPUL_URL", raising=False)
     for given, variable, said in (

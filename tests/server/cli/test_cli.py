@@ -28,6 +28,8 @@ from tests.harness.support import ROOT
 SCRIPTS = sorted(shipped().scripts)
 OPERATIONS = 'operations=[{"op":"cache.invalidate","key":"k"}]'
 
+pytestmark = pytest.mark.usefixtures("outside_the_checkout")
+
 
 def simpul(*words: str, **env: str) -> Result:
     given = {"REDIS_URL": "", "CLUSTER_NAME": "", "SELF_URL": "", "HTTP_PORT": "", **env}
