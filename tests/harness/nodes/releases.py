@@ -29,6 +29,7 @@ COMMITS = {
     "0.16.0": "41e789cc",
     "0.17.0": "f0110ef9",
     "0.18.0": "b74e4795",
+    "0.19.0": "c84051a6",
 }
 """The commit of each release, oldest first. No other test file names one."""
 LAYOUT_2_BUILD = "15a6938d"

@@ -16,27 +16,9 @@ from tests.harness.support import PATIENT, ROOT, NodeProcess, RedisServer, runni
 
 pytestmark = pytest.mark.slow
 
-NEW_SCRIPTS: set[str] = {
-    "cache.put_many_with_notes",
-    "cache.refund_rate_limit",
-    "cache.removal_outcome",
-    "queue.configure_keys",
-    "queue.key_limits",
-    "queue.limit_deliveries",
-    "queue.seen_tasks",
-}
+NEW_SCRIPTS: set[str] = set()
 """Scripts that the last release lacks. List one only if no request of that release needs it."""
-NEW_ARGUMENTS: set[tuple[str, str]] = {
-    ("cache.expire", "keeps_tags"),
-    ("cache.put_with_options", "maker"),
-    ("cache.put_with_options", "notes"),
-    ("cache.touch", "keeps_tags"),
-    ("queue.nack", "backoff_max_ms"),
-    ("queue.nack", "backoff_ms"),
-    ("queue.nack", "max_deliveries"),
-    ("queue.subscribe", "is_forced"),
-    ("queue.undo_children", "supersedes"),
-}
+NEW_ARGUMENTS: set[tuple[str, str]] = set()
 """Arguments that the last release lacks, with their scripts. List one only if it is empty in all its requests."""
 
 _PRINT_SCRIPTS = """

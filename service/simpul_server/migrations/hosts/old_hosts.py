@@ -10,7 +10,7 @@ from simpul_server.migrations.hosts import start_command
 from simpul_server.settings import redis_url
 
 SENTINEL_UNIT = UNIT.with_name("simpul-sentinel.service")
-PREVIOUS_RELEASE = (0, 18)
+PREVIOUS_RELEASE = (0, 19)
 """The oldest release whose nodes can run beside those of this one."""
 _CRON_JOB = Path("/etc/cron.daily/simpul")
 """The manual of 0.5.0 had operators write this."""
