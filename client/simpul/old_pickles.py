@@ -1,4 +1,4 @@
-"""Opens stored pickles of 0.18.0 or earlier, which name some of the client's classes by their former modules."""
+"""Opens stored pickles of 0.19.0 or earlier, which name some of the client's classes by their former modules."""
 
 import io
 import pickle
@@ -12,11 +12,12 @@ _MODULES = {
     "simpul.message": "simpul.queue.failure",
     "simpul.queue.batching": "simpul.queue.publishing",
     "simpul.queue.jobs": "simpul.tasks.jobs",
-    "simpul.queue.journal": "simpul.steps.journal",
+    "simpul.queue.journal": "simpul.steps.storage.journal",
     "simpul.queue.origin": "simpul.tasks.origin",
     "simpul.queue.running_job": "simpul.steps.running_job",
     "simpul.queue.tasks": "simpul.tasks.functions",
     "simpul.schedules": "simpul.queue.schedules",
+    "simpul.steps.journal": "simpul.steps.storage.journal",
     "simpul.topic_admin": "simpul.queue.topic_admin",
     "simpul.topic_settings": "simpul.queue.topic_settings",
     "simpul.topic_status": "simpul.queue.topic_status",

@@ -26,8 +26,8 @@ from simpul.queue.topic_settings import TopicSettings
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
 from simpul.sqlalchemy import Outbox
-from simpul.steps.journal import Signal
 from simpul.steps.running_job import BatchEnd, RetryingSteps, RunningJob, current_job
+from simpul.steps.storage.journal import Signal
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.jobs import BatchStatus, JobStatus
 from simpul.worker.hooks import around_every_job

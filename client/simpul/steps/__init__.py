@@ -1,14 +1,12 @@
-"""Durable steps. `running_job` has the methods that a job calls, and `steps` takes each call through these modules:
+"""Durable steps. `running_job` has the methods that a job calls, and `steps` takes each call through these packages:
 
-    names        is the call new, replayed or repeated?
-    journal      what is stored, and how is it written? Its parts are `entries`, `failure_entries` and `writer`.
-    open_calls   what does the job await?
-    idleness     can anything else still run? `busy_locks` bounds the wait for locks.
-    step_order   which stored outcome returns next? For a late worker, `backlog` says which is stored next.
-    delivery     is the job suspended, acked or nacked?
-    step_gate    may a new step begin after the worker's time budget?
+    calls/       steps with retries, children and cleanups, which have a flow of their own
+    replay/      is the call new, replayed or repeated? Must the job wait for other code?
     failures/    has the job reacted to a step's error, so that every run must get it?
-    misfits      must the job wait for other code? `refusals` names such errors, and `refused_steps` stores them.
+    signals/     which signal of a queue is next?
+    waiting/     which outcome returns next, and when is the job suspended?
+    storage/     what is in the journal, and how is it written?
+    lifecycle/   may a call start? Does the delivery end with a suspension, an ack or a nack?
     streams/     what goes to the job's stream?
 
 For example, `RunningJob.await_signal` goes through these calls:

@@ -1,7 +1,7 @@
 """The time budget of `stop_after`. `budget.ts` has the same rules.
 
 At its end, the workers stop as after a signal, but the stop timeout does not begin, so nothing is interrupted.
-`steps/step_gate.py` requeues the durable jobs that still run.
+`steps/waiting/step_gate.py` requeues the durable jobs that still run.
 """
 
 from __future__ import annotations

@@ -13,7 +13,7 @@ from traceback import walk_tb
 from typing import Any, TypeVar
 
 from simpul.lock.signal_exits import is_caused_by_any_signal
-from simpul.steps.run_states import Phase
+from simpul.steps.lifecycle.run_states import Phase
 from simpul.steps.running_job import current_run
 
 Result = TypeVar("Result")

@@ -1,6 +1,6 @@
 """Marks the errors with which Simpul refuses a call that the program's code must change.
 
-Such a refusal is no failure of a job's work, so it must not start the job's cleanups. See steps/misfits.py.
+Such a refusal is no failure of a job's work, so it must not start the job's cleanups. See steps/replay/misfits.py.
 """
 
 from __future__ import annotations

@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from simpul.api_types import Step
-from simpul.steps.activities import Activity
-from simpul.steps.idleness import Idleness
-from simpul.steps.journal import Journal
-from simpul.steps.run import Run
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.run import Run
+from simpul.steps.storage.journal import Journal
+from simpul.steps.waiting.idleness import Idleness
 from simpul.transport.call import Flow
 
 

@@ -13,7 +13,7 @@ from datetime import timedelta
 import pytest
 from simpul import AsyncSimpul, NoAnswer, Reject, Simpul, current_job
 from simpul.common import clock
-from simpul.steps.run import Run
+from simpul.steps.lifecycle.run import Run
 from simpul.worker import budget
 from simpul.worker.worker import running as running_workers
 

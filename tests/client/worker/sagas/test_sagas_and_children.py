@@ -263,7 +263,7 @@ def test_gathered_children_that_end_one_by_one_cost_two_requests_each(
     def approve() -> Any:
         return current_job().wait_for("go")
 
-    monkeypatch.setattr("simpul.steps.children.ChildrenRequest", requests := Mock(wraps=ChildrenRequest))
+    monkeypatch.setattr("simpul.steps.calls.children.ChildrenRequest", requests := Mock(wraps=ChildrenRequest))
     job = start(sp, lambda job: asyncio.gather(*(job.achild(name, approve.call()) for name in "abc")), asp)
     sp.drain()
     for child in sp.topic("photos").peek("delayed"):

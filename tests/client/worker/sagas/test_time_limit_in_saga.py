@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from simpul import Reject, RunningJob, Simpul, current_job
-from simpul.steps import run
+from simpul.steps.lifecycle import run
 
 from tests.harness.support import DEADLINE_S, wait_until
 

@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 from simpul import AsyncSimpul, Simpul, current_job
 from simpul.errors import StoreNearlyFull
-from simpul.steps import delivery
-from simpul.steps.run_states import Suspended
+from simpul.steps.lifecycle import delivery
+from simpul.steps.lifecycle.run_states import Suspended
 from simpul.transport.retry_policy import Exchange
 from simpul.transport.verdict import refusal_of
 

@@ -12,7 +12,8 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, Job, JobCancelled, JobFailed, NoAnswer, Reject, Retry, RunningJob, Simpul, current_job
-from simpul.steps import run, writer
+from simpul.steps.lifecycle import run
+from simpul.steps.storage import writer
 from simpul.transport.call import Call, Reply
 
 from tests.client.worker.running import result_of, until, until_waiting, warnings_of, workers_of
@@ -480,7 +481,7 @@ async def test_race_of_steps_has_the_same_winner_in_every_run(
 async def test_work_after_each_gathered_sleep_has_its_own_time_limit(
     asp: AsyncSimpul, enqueue: Enqueue, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("simpul.steps.suspender._TIME_LIMIT_SHARE", 0)
+    monkeypatch.setattr("simpul.steps.waiting.suspender._TIME_LIMIT_SHARE", 0)
 
     async def branch(name: str) -> str:
         await current_job().asleep(name, 0.001)

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, IdTaken, Job, Reject, RunningJob, StepFailed, TaskCall, current_job
-from simpul.steps import refused_steps
+from simpul.steps.replay import refused_steps
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained

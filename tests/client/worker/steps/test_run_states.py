@@ -8,8 +8,8 @@ import pytest
 from simpul import NoAnswer
 from simpul.api_types import Delivery
 from simpul.queue.message import Attempt, Delivered
-from simpul.steps.run import Run
-from simpul.steps.run_states import TRANSITIONS, Phase, RunEnded, Status, Suspended, after
+from simpul.steps.lifecycle.run import Run
+from simpul.steps.lifecycle.run_states import TRANSITIONS, Phase, RunEnded, Status, Suspended, after
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import run_flow
 

@@ -6,7 +6,9 @@ from pathlib import Path
 
 import pytest
 from simpul import AsyncSimpul, StepFailed, current_job
-from simpul.steps import activities, retrying, steps
+from simpul.steps import steps
+from simpul.steps.calls import retrying
+from simpul.steps.lifecycle import activities
 
 from tests.client.worker.running import workers_of
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, RedisServer, running

@@ -38,7 +38,7 @@ movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
 
 @pytest.fixture(autouse=True)
 def _patient_flush(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("simpul.steps.run.BRIEF_WAIT_S", DEADLINE_S)
+    monkeypatch.setattr("simpul.steps.lifecycle.run.BRIEF_WAIT_S", DEADLINE_S)
 
 
 def items_of(job: Job[Any], after: str | None = None) -> list[Item]:

@@ -52,13 +52,13 @@ def gate(nodes: list[NodeProcess], monkeypatch: pytest.MonkeyPatch) -> Iterator[
 @pytest.fixture
 def patient_flush(monkeypatch: pytest.MonkeyPatch) -> None:
     """Only the node's response, the time limit or an interruption ends a flush."""
-    monkeypatch.setattr("simpul.steps.run.BRIEF_WAIT_S", 0)
-    monkeypatch.setattr("simpul.steps.run.FLUSH_WAIT_S", 10 * DEADLINE_S)
+    monkeypatch.setattr("simpul.steps.lifecycle.run.BRIEF_WAIT_S", 0)
+    monkeypatch.setattr("simpul.steps.lifecycle.run.FLUSH_WAIT_S", 10 * DEADLINE_S)
 
 
 @pytest.fixture
 def short_flush(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("simpul.steps.run.FLUSH_WAIT_S", 1)
+    monkeypatch.setattr("simpul.steps.lifecycle.run.FLUSH_WAIT_S", 1)
 
 
 @pytest.fixture
@@ -113,7 +113,7 @@ async def test_long_flushes_of_a_run_share_a_tenth_of_its_time_limit(
     gate: Gate, asp: AsyncSimpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def end_stall() -> None:
-        monkeypatch.setattr("simpul.steps.run.steady_s", lambda: steady_s() + 360)
+        monkeypatch.setattr("simpul.steps.lifecycle.run.steady_s", lambda: steady_s() + 360)
         gate.is_open.set()
 
     async def stall() -> None:
@@ -244,7 +244,7 @@ async def test_flush_ends_before_the_time_limit(
         current_job()._run._began_at -= 3599
         await say("late")
 
-    monkeypatch.setattr("simpul.steps.run.BRIEF_WAIT_S", 3600)
+    monkeypatch.setattr("simpul.steps.lifecycle.run.BRIEF_WAIT_S", 3600)
     await run_job(gate, asp, name(), talk, time_limit=3600)
 
 

@@ -12,10 +12,10 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, current_job
-from simpul.steps.activities import Activity
 from simpul.steps.effects import LetOthersRun
-from simpul.steps.idleness import Idleness
-from simpul.steps.suspender import Suspender
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.waiting.idleness import Idleness
+from simpul.steps.waiting.suspender import Suspender
 from simpul.testing import SimpulFixture
 from simpul.transport.call import Flow
 

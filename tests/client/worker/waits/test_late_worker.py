@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 from simpul import AsyncSimpul, Retry, current_job
-from simpul.steps import run
+from simpul.steps.lifecycle import run
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained

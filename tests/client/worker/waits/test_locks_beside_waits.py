@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, LockHeld, current_job
-from simpul.steps import run
+from simpul.steps.lifecycle import run
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained

@@ -7,7 +7,7 @@ import uuid
 from typing import Any
 
 from simpul import AsyncSimpul, current_job
-from simpul.steps import run
+from simpul.steps.lifecycle import run
 
 from tests.job_programs.races.interpreter import HOUR_S, Interpreter
 

@@ -6,8 +6,8 @@ from simpul.api_types import OnFailureRequest
 from simpul.queue.failure import Reject
 from simpul.queue.message import Attempt
 from simpul.queue.publish_span import cleanup_named
-from simpul.steps.activities import Activity
-from simpul.steps.delivery import is_stored_in_saga
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.delivery import is_stored_in_saga
 from simpul.steps.steps import Steps
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.origin import message_of, origin_of

@@ -10,12 +10,12 @@ import threading
 from functools import partial
 
 from simpul.common.clock import steady_s
-from simpul.steps.activities import Activity
 from simpul.steps.effects import Wait, Waiters
-from simpul.steps.idleness import Idleness
-from simpul.steps.run import Run
-from simpul.steps.run_states import Phase, Status
-from simpul.steps.suspender import Suspender
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.run import Run
+from simpul.steps.lifecycle.run_states import Phase, Status
+from simpul.steps.waiting.idleness import Idleness
+from simpul.steps.waiting.suspender import Suspender
 from simpul.transport.call import Flow
 
 

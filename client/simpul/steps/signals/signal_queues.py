@@ -9,7 +9,7 @@ from collections.abc import Collection, Iterable
 from itertools import count
 
 from simpul.queue.message import Attempt
-from simpul.steps.journal import Journal
+from simpul.steps.storage.journal import Journal
 from simpul.tasks.signal_names import queue_name
 
 _NAME_BYTES_MAX = 512

@@ -18,12 +18,12 @@ from simpul.error import AlreadyDone, JobCancelled, SimpulError
 from simpul.lock.lock_calls import LockCalls
 from simpul.queue.failure import Reject
 from simpul.queue.message import Attempt, WorkerStopped
-from simpul.steps.activities import CHILDREN, Activity, RunningSteps, resumed_scope
-from simpul.steps.delivery import DeliveryState
 from simpul.steps.effects import Waiters
-from simpul.steps.pitfalls import Pitfalls
-from simpul.steps.refusals import refusal_in
-from simpul.steps.run_states import Misfit, Phase, RunEnded, Status, Suspended, after, retrieve_unwinding
+from simpul.steps.lifecycle.activities import CHILDREN, Activity, RunningSteps, resumed_scope
+from simpul.steps.lifecycle.delivery import DeliveryState
+from simpul.steps.lifecycle.pitfalls import Pitfalls
+from simpul.steps.lifecycle.refusals import refusal_in
+from simpul.steps.lifecycle.run_states import Misfit, Phase, RunEnded, Status, Suspended, after, retrieve_unwinding
 from simpul.steps.streams.emitter import Emitter
 from simpul.steps.streams.sender import StreamSender
 from simpul.tasks.runtime_client import RuntimeClient

@@ -10,10 +10,10 @@ from simpul import api_types
 from simpul.api_types import OpenCall, Step, SuspendRequest
 from simpul.queue import settling
 from simpul.queue.failure import Failure
-from simpul.steps.activities import WAIT_FOR_ANY, Activity
-from simpul.steps.journal import Journal
-from simpul.steps.repeated_sends import RepeatedSends
-from simpul.steps.run import Run
+from simpul.steps.lifecycle.activities import WAIT_FOR_ANY, Activity
+from simpul.steps.lifecycle.run import Run
+from simpul.steps.replay.repeated_sends import RepeatedSends
+from simpul.steps.storage.journal import Journal
 from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
 

@@ -11,14 +11,14 @@ from functools import partial
 from simpul import api_types
 from simpul.api_types import Step
 from simpul.common.clock import steady_s
-from simpul.steps.activities import Activity
-from simpul.steps.backlog import Backlog
 from simpul.steps.effects import Wait
-from simpul.steps.entries import is_open_pause
-from simpul.steps.idleness import Idleness
-from simpul.steps.run import Run
-from simpul.steps.run_states import Suspended, retrieve_unwinding
-from simpul.steps.suspender import Suspender
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.run import Run
+from simpul.steps.lifecycle.run_states import Suspended, retrieve_unwinding
+from simpul.steps.storage.entries import is_open_pause
+from simpul.steps.waiting.backlog import Backlog
+from simpul.steps.waiting.idleness import Idleness
+from simpul.steps.waiting.suspender import Suspender
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import Sleep
 

@@ -12,9 +12,9 @@ import sys
 from simpul.api_types import RunJournal
 from simpul.error import IdTaken, SimpulError
 from simpul.queue.failure import UnknownArgument, UnknownTask
-from simpul.steps.activities import Activity
-from simpul.steps.refusals import postpones_any_job, reason_of, refusal_in
-from simpul.steps.run import Run
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.refusals import postpones_any_job, reason_of, refusal_in
+from simpul.steps.lifecycle.run import Run
 from simpul.transport.call import Flow
 
 _NAME_BYTES_BEFORE_SUFFIX = 480

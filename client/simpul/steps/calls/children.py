@@ -24,9 +24,9 @@ from simpul.error import JobFailed, SimpulError
 from simpul.queue.failure import Reject
 from simpul.queue.publish_span import child_of
 from simpul.queue.publishing import in_requests
-from simpul.steps.activities import Activity
-from simpul.steps.entries import is_open
+from simpul.steps.lifecycle.activities import Activity
 from simpul.steps.steps import Steps
+from simpul.steps.storage.entries import is_open
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.origin import message_of, origin_of
 from simpul.transport.call import Flow

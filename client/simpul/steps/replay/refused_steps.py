@@ -15,10 +15,10 @@ import msgspec
 from simpul.common.payload.values import Packed
 from simpul.error import SimpulError
 from simpul.queue.failure import Reject, encodable
-from simpul.steps.activities import Activity
-from simpul.steps.failure_entries import entry_name
-from simpul.steps.journal import Journal
-from simpul.steps.run import Run
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.run import Run
+from simpul.steps.storage.failure_entries import entry_name
+from simpul.steps.storage.journal import Journal
 from simpul.transport.call import Flow
 
 PROCESS_STARTED_S = time.time()

@@ -16,8 +16,8 @@ from simpul.common.payload.value_changed import ValueChanged
 from simpul.common.payload.values import Packed, pack_result, unpack_result
 from simpul.error import StepFailed
 from simpul.queue.failure import Reject
-from simpul.steps import sdk_results
-from simpul.steps.activities import CHILDREN, WAIT_FOR_ANY
+from simpul.steps.lifecycle.activities import CHILDREN, WAIT_FOR_ANY
+from simpul.steps.storage import sdk_results
 from simpul.tasks.functions import TaskFunction
 
 _KIND_OF_STATE = {

@@ -34,8 +34,8 @@ from simpul.queue.failure import MISFIT_DELAY_S, MisfitRetry, Reject, Retry, des
 from simpul.queue.message import Attempt, in_job_context
 from simpul.queue.settling import delivery_of
 from simpul.steps.effects import Pending, Start, Wait, Waiters
-from simpul.steps.refusals import postpones_any_job, reason_of, refusal_in
-from simpul.steps.run_states import Misfit, Status, Suspended, after
+from simpul.steps.lifecycle.refusals import postpones_any_job, reason_of, refusal_in
+from simpul.steps.lifecycle.run_states import Misfit, Status, Suspended, after
 from simpul.tasks.runtime_client import RuntimeClient
 from simpul.transport.call import Flow, Result, call
 

@@ -12,10 +12,10 @@ from simpul.api_types import STEPS_MAX, Step
 from simpul.common.arguments.require_list import require_list
 from simpul.common.exceptions.misfit_errors import as_misfit
 from simpul.queue.failure import Reject
-from simpul.steps.activities import WAIT_FOR_ANY, Activity
-from simpul.steps.entries import kind_of
-from simpul.steps.journal import Journal
-from simpul.steps.misfits import Misfits
+from simpul.steps.lifecycle.activities import WAIT_FOR_ANY, Activity
+from simpul.steps.replay.misfits import Misfits
+from simpul.steps.storage.entries import kind_of
+from simpul.steps.storage.journal import Journal
 
 _NAME_BYTES_MAX = 512
 _SIGNALS_MAX = 100

@@ -6,7 +6,7 @@ from simpul.common.exceptions.error_chain import error_chain
 from simpul.error import JobCancelled
 from simpul.queue.failure import stored_failure_in
 from simpul.queue.message import Attempt
-from simpul.steps.activities import CHILDREN, Activity
+from simpul.steps.lifecycle.activities import CHILDREN, Activity
 from simpul.tasks.failed_step import record_failed_step
 
 

@@ -22,11 +22,11 @@ from simpul.error import AlreadyDone
 from simpul.queue import job_spans
 from simpul.queue.failure import Reject, Retry, encodable, stored_failure_in, text_of, why_to_retry
 from simpul.queue.message import Attempt
-from simpul.steps.activities import Activity
-from simpul.steps.delivery import is_lack_of_memory
-from simpul.steps.entries import failure_of_step, is_open, result_of
-from simpul.steps.run import Run
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.delivery import is_lack_of_memory
+from simpul.steps.lifecycle.run import Run
 from simpul.steps.steps import Steps
+from simpul.steps.storage.entries import failure_of_step, is_open, result_of
 from simpul.steps.streams.step_output import StepOutput
 from simpul.transport.call import Flow
 

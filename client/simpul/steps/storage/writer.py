@@ -25,9 +25,9 @@ from simpul.common.payload.values import Packed
 from simpul.error import SimpulError
 from simpul.errors import FieldInvalid, JournalFull, PayloadTooLarge
 from simpul.queue.settling import delivery_of
-from simpul.steps.activities import Activity, RunningSteps
 from simpul.steps.effects import Pending, Start
-from simpul.steps.run import Run
+from simpul.steps.lifecycle.activities import Activity, RunningSteps
+from simpul.steps.lifecycle.run import Run
 from simpul.transport.call import Call, Flow, Result, call
 from simpul.transport.flow_driver import Sleep
 

@@ -10,8 +10,8 @@ from itertools import count
 from typing import Any, NamedTuple
 from weakref import ref
 
-from simpul.steps.busy_locks import POLL_S, BusyLocks
 from simpul.steps.effects import LOOP_ITERATIONS, LetOthersRun, Pending
+from simpul.steps.waiting.busy_locks import POLL_S, BusyLocks
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import Sleep
 

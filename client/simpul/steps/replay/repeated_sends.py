@@ -9,8 +9,8 @@ from simpul.common.exceptions.misfit_errors import as_misfit
 from simpul.error import SimpulError
 from simpul.queue.message import Attempt
 from simpul.queue.settling import delivery_of
-from simpul.steps.entries import kind_of
-from simpul.steps.replay_check import ReplayCheck
+from simpul.steps.replay.replay_check import ReplayCheck
+from simpul.steps.storage.entries import kind_of
 from simpul.transport.call import Flow, call
 
 

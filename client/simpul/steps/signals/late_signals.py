@@ -12,8 +12,8 @@ import msgspec
 from simpul.api_types import RunJournal, StepsRequest
 from simpul.error import SimpulError
 from simpul.queue.message import in_job_context
-from simpul.steps.journal import Journal
-from simpul.steps.run import Run
+from simpul.steps.lifecycle.run import Run
+from simpul.steps.storage.journal import Journal
 from simpul.transport.call import Reply, call
 
 _TIMEOUT_S = 5.0

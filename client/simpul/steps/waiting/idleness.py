@@ -5,11 +5,11 @@ from __future__ import annotations
 from functools import partial
 
 from simpul.common.clock import steady_s
-from simpul.steps.activities import Activity
-from simpul.steps.busy_locks import POLL_S, BusyLocks
 from simpul.steps.effects import LetOthersRun
-from simpul.steps.run import Run
-from simpul.steps.step_order import StepOrder
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.run import Run
+from simpul.steps.waiting.busy_locks import POLL_S, BusyLocks
+from simpul.steps.waiting.step_order import StepOrder
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import Sleep
 

@@ -13,11 +13,11 @@ from simpul.common.clock import steady_s
 from simpul.common.payload import decode
 from simpul.common.payload.values import Packed
 from simpul.queue import settling
-from simpul.steps.activities import Activity
-from simpul.steps.entries import is_open
-from simpul.steps.failure_entries import StoredFailure, failures_in, in_order_of_events, is_entry_name
-from simpul.steps.run import Run
-from simpul.steps.writer import FailureWriter, StepWriter
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.run import Run
+from simpul.steps.storage.entries import is_open
+from simpul.steps.storage.failure_entries import StoredFailure, failures_in, in_order_of_events, is_entry_name
+from simpul.steps.storage.writer import FailureWriter, StepWriter
 from simpul.transport.call import Flow, Result, call
 
 

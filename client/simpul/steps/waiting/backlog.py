@@ -10,8 +10,8 @@ import math
 from typing import NamedTuple
 
 from simpul.api_types import RunJournal, Step
-from simpul.steps.activities import Activity
-from simpul.steps.entries import is_open
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.storage.entries import is_open
 
 
 class _Ready(NamedTuple):

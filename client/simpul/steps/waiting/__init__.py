@@ -1,0 +1,1 @@
+"""Decides when a call returns, and when the job is suspended instead."""
