@@ -17,14 +17,16 @@ const LAYERS = [
   ["common"],
 ];
 
-function importsRunDownwards(folder) {
+/** `depth` is 1 for the files of the folder itself, and 2 for those of its subfolders. */
+function importsRunDownwards(folder, depth) {
   const layer = LAYERS.findIndex((folders) => folders.includes(folder));
   const below = layer === -1 ? [] : LAYERS.slice(layer + 1).flat();
   const pattern = {
-    regex: `^\\.\\./(?!(${[...below, "openapi"].join("|")})(/|$))`,
+    regex: `^(\\.\\./){${depth}}(?!(${[...below, "openapi"].join("|")})(/|$))`,
     message: "Imports run downwards: see LAYERS in eslint.config.mjs.",
   };
-  return { files: [`src/${folder}/**`], rules: { "no-restricted-imports": ["error", { patterns: [pattern] }] } };
+  const files = [`src/${folder}${"/*".repeat(depth)}.ts`];
+  return { files, rules: { "no-restricted-imports": ["error", { patterns: [pattern] }] } };
 }
 
 const folders = readdirSync(new URL("src", import.meta.url)).filter((name) => !name.endsWith(".ts"));
@@ -37,5 +39,5 @@ export default ts.config(
     extends: [ts.configs.recommendedTypeChecked],
     languageOptions: { parserOptions: { projectService: true } },
   },
-  folders.map(importsRunDownwards),
+  folders.flatMap((folder) => [importsRunDownwards(folder, 1), importsRunDownwards(folder, 2)]),
 );

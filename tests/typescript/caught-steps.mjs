@@ -114,7 +114,7 @@ for (const [title, program] of Object.entries({
   "calls the step again": (step) => step("flaky").catch(() => step("flaky")),
 })) {
   test(`a job that ${title} keeps its retries`, async (t) => {
-    shorten(t, "steps/run", "BRIEF_WAIT_MS", HANG_MS);
+    shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", HANG_MS);
     const { ledger, effect, flaky } = shop(new Error("down"), 2);
     const { job, steps } = await durable(t, ({ step }) =>
       program((name) => step(name, name === "flaky" ? flaky(name) : effect(name))),
@@ -226,7 +226,7 @@ for (const [title, error, isExpected, reason] of [
 ]) {
   for (const holdsCleanup of [false, true]) {
     test(`a replay that ${title} takes no other branch, and ${holdsCleanup ? "waits" : "fails"}`, async (t) => {
-      shorten(t, "steps/run", "BRIEF_WAIT_MS", 1);
+      shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
       const { ledger, effect } = shop();
       const run = async (job) => {
         if (holdsCleanup) await job.onFailure("undo", tasks.call("undo", []));
@@ -311,7 +311,7 @@ for (const [title, around, between] of [
     returns: () => "accepted",
   })) {
     test(`a step ${title} keeps its lost race if the other branch ${reaction}`, async (t) => {
-      shorten(t, "steps/run", "BRIEF_WAIT_MS", 1);
+      shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
       const [{ ledger, effect }, gates] = [shop(), { begun: gate(), decided: gate(), stored: gate() }];
       const { job } = await durable(t, async (job) => {
         const decide = async () => {
@@ -334,7 +334,7 @@ for (const [title, pause] of Object.entries({
   "a child": (job, tasks) => job.child("notify", tasks.call("notify", [])),
 })) {
   test(`a step that ends before the timer's branch begins with ${title} keeps its lost race`, async (t) => {
-    shorten(t, "steps/run", "BRIEF_WAIT_MS", 1);
+    shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
     const [{ ledger, effect }, gates] = [shop(), { begun: gate(), decided: gate(), stored: gate() }];
     const run = async (job) => {
       if (await raceOfQuote(job, gates)) return job.step("accept", effect("accept"));
@@ -378,14 +378,14 @@ for (const [title, start] of Object.entries({
 }
 
 test("a deploy that replaces the call after a race of steps keeps the winner, and delays one replay", async (t) => {
-  shorten(t, "steps/run", "BRIEF_WAIT_MS", 1);
-  shorten(t, "steps/lost-races", "REPLAY_MARGIN_MS", 50);
+  shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
+  shorten(t, "steps/failures/lost-races", "REPLAY_MARGIN_MS", 50);
   const decided = gate();
   const { job, events } = await durable(t, async (job) => {
     events.push(await Promise.race([job.step("b", () => decided.opened), job.step("a", () => "a")]));
     await timer(1);
     if (job.attempt === 1) await job.step("old", () => decided.open("b")).then(() => assert.fail());
-    await job.step("new", () => shorten(t, "steps/lost-races", "REPLAY_MARGIN_MS", 10 * HANG_MS));
+    await job.step("new", () => shorten(t, "steps/failures/lost-races", "REPLAY_MARGIN_MS", 10 * HANG_MS));
     await suspend(job);
   });
   await job.result();
@@ -407,7 +407,7 @@ test("steps that overlap without a race get no further entries", async (t) => {
 });
 
 test("a step that has lost a race continues if a deploy has removed that race", async (t) => {
-  shorten(t, "steps/lost-races", "REPLAY_MARGIN_MS", 1);
+  shorten(t, "steps/failures/lost-races", "REPLAY_MARGIN_MS", 1);
   const decided = gate();
   const { job } = await durable(t, async ({ step, attempt }) => {
     const quote = step("quote", () => decided.opened);

@@ -9,7 +9,7 @@ import { client, durable, internals, mockNode, mockWorker, NEVER, range, shorten
 
 /** An order that is paid and approved, and has no worker. */
 async function approvedOrder(t, { holdsCleanup = true } = {}) {
-  shorten(t, "steps/misfits", "MISFIT_DELAY_MS", 1);
+  shorten(t, "steps/replay/misfits", "MISFIT_DELAY_MS", 1);
   const order = async ({ onFailure, step, waitFor }) => {
     if (holdsCleanup) await onFailure("refund", shop.tasks.call("refund", []));
     await step("charge", () => shop.events.push("charge"));
@@ -57,7 +57,7 @@ test("a misfit job outside a saga becomes a dead letter", async (t) => {
 });
 
 test("a misfit child that has begun in a saga uses no attempt", async (t) => {
-  shorten(t, "steps/misfits", "MISFIT_DELAY_MS", 1);
+  shorten(t, "steps/replay/misfits", "MISFIT_DELAY_MS", 1);
   const versions = [(job) => job.step("charge", () => 0).then(() => job.sleep("nap", 1)), newKind];
   const pay = () => versions.shift()?.(currentJob()) ?? currentJob().attempt;
   const parent = async ({ onFailure, child }) => {
@@ -102,7 +102,7 @@ test("a parent with a cleanup is postponed if it lacks the calls for its remaini
 });
 
 test("an unknown task with an unreadable journal is postponed unless the refusal is final", async () => {
-  const { Misfits } = internals("steps/misfits");
+  const { Misfits } = internals("steps/replay/misfits");
   const isPostponed = async (code, retry) => {
     const refusal = Object.assign(new SimpulError(code, "", ""), { retry });
     const run = { owner: { message: {} } };
@@ -212,7 +212,7 @@ test("a job that undoes its work on JobFailed does not undo it on an error of re
 });
 
 test("a child in a saga waits for a worker that knows its task", async (t) => {
-  shorten(t, "steps/misfits", "MISFIT_DELAY_MS", 1);
+  shorten(t, "steps/replay/misfits", "MISFIT_DELAY_MS", 1);
   const parent = async ({ onFailure, child }) => {
     await onFailure("refund", tasks.call("refund", []));
     return child("label", tasks.call("label", []));

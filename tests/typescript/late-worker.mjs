@@ -32,7 +32,7 @@ after(() => server.stop());
 
 for (const [number, [winner, loser, beside]] of CASES.entries()) {
   test(`with a late worker, "${winner}" beats "${loser}" beside "${beside}"`, async (t) => {
-    shorten(t, "steps/run", "BRIEF_WAIT_MS", HOUR_MS);
+    shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", HOUR_MS);
     const { sp } = client(t, { urls: server.url });
     const parents = sp.tasks(`parents ${number}`);
     const children = sp.tasks(`children ${number}`);

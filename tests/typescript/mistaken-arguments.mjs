@@ -9,7 +9,7 @@ import { Retry } from "simpul";
 
 import { client, durable, HANG_MS, internals } from "./helpers.mjs";
 
-internals("steps/run").BRIEF_WAIT_MS = HANG_MS; // a slow node would cause gaps
+internals("steps/lifecycle/run").BRIEF_WAIT_MS = HANG_MS; // a slow node would cause gaps
 
 const MISREAD = [30, 0.5, -1, 30n, "30", "5m", "false", "0", "No", " off", () => false, { minutes: 5 }];
 const MEANT = [true, 1, "true", "1", "yes", "no-cache", ["changed"], false, 0, "", null, undefined];

@@ -49,7 +49,7 @@ test("an escalation beside a wait pages everybody", async (t) => {
 });
 
 test("a job that abandons a step and has no timer says that only a signal wakes it", async (t) => {
-  shorten(t, "steps/run", "STEP_WAIT_MS_MIN", 1);
+  shorten(t, "steps/lifecycle/run", "STEP_WAIT_MS_MIN", 1);
   const handle = ({ step, waitFor }) => Promise.race([step("render", () => NEVER), waitFor("cancel")]);
   const { log } = await mockWorker(t, handle, {}, { visibilityMs: 50 });
   await until(() => /step "render", and only a signal wakes it.*visibilityMs/.test(log.warnings.join()));
@@ -65,7 +65,7 @@ test("the loser of a race under a lock does not suspend the job while the lock i
 
 for (const isFree of [true, false]) {
   test(`inside a lock around its race, a branch ${isFree ? "gets a free" : "warns of a held"} lock`, async (t) => {
-    shorten(t, "steps/run", "BRIEF_WAIT_MS", 10 * HANG_MS);
+    shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 10 * HANG_MS);
     const name = `account ${process.pid} ${isFree}`;
     if (!isFree) await client(t).sp.acquire(name, { ttlMs: HANG_MS });
     const { sp, job, log } = await durable(t, ({ step, waitFor }) => {
@@ -88,7 +88,7 @@ test("branches that sleep under overlapping lists of locks do not wait for each 
 
 for (const names of [["card"], ["wallet", "voucher"]]) {
   test(`inside a lock, a branch that waits for the held ${names} does not delay a signal`, async (t) => {
-    shorten(t, "steps/run", "BRIEF_WAIT_MS", 10 * HANG_MS);
+    shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 10 * HANG_MS);
     const held = await client(t).sp.acquire(names.at(-1), { ttlMs: HANG_MS });
     const { sp, job, stopsAt } = await durable(t, async ({ step, waitFor }) => {
       await waitFor("start");
@@ -107,7 +107,7 @@ for (const names of [["card"], ["wallet", "voucher"]]) {
 }
 
 test("a branch gets a free permit of a semaphore that the job holds across a wait", async (t) => {
-  shorten(t, "steps/run", "BRIEF_WAIT_MS", HANG_MS);
+  shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", HANG_MS);
   const { sp, job } = await durable(t, async ({ step, waitFor }) => {
     const withPermit = (work) => sp.withLock(`vans ${process.pid}`, { limit: 2 }, work);
     await step("pack", () => {});
@@ -139,7 +139,7 @@ const lockForms = {
 };
 for (const [form, underLock] of Object.entries(lockForms)) {
   test(`a replay waits for ${form}, so a branch that has won a race wins again`, async (t) => {
-    shorten(t, "steps/run", "BRIEF_WAIT_MS", 10 * HANG_MS);
+    shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 10 * HANG_MS);
     const notified = gate();
     const { sp, job, events } = await durable(t, async ({ step, sleep }) => {
       const shipping = underLock(sp, `stock ${process.pid} ${form}`, () => step("ship", () => {})).then(() => "ship");

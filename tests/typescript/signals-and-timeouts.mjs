@@ -87,7 +87,7 @@ function manualTimeout(t) {
 
 for (const ending of ["done", "delayed"]) {
   test(`a timeout aborts held.signal, and the function keeps its lock while the job is ${ending}`, async (t) => {
-    shorten(t, "steps/run", "UNWIND_MS", HANG_MS);
+    shorten(t, "steps/lifecycle/run", "UNWIND_MS", HANG_MS);
     const [timeOut, mayEnd, name] = [manualTimeout(t), gate(), `account ${ending}`];
     let locked, hold;
     const charge = async (held) => {
@@ -141,7 +141,7 @@ test("a lock that is granted after the timeout has an aborted signal", async (t)
 });
 
 test("a suspension releases the lock of a timed-out function that ignores its signal", async (t) => {
-  shorten(t, "steps/run", "UNWIND_MS", 1);
+  shorten(t, "steps/lifecycle/run", "UNWIND_MS", 1);
   const timeOut = manualTimeout(t);
   const { sp, stopsAt } = await durable(t, async ({ retrying, waitFor }) => {
     const steps = retrying({ attempts: 1, timeoutMs: HOUR_MS });

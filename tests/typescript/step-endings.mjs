@@ -176,7 +176,7 @@ test("a job without cleanups is suspended beside a timed-out attempt", async (t)
 });
 
 test("a saga is suspended after the grace period, although its timed-out attempt still runs", async (t) => {
-  shorten(t, "steps/run", "STEP_WAIT_MS_MIN", 1);
+  shorten(t, "steps/lifecycle/run", "STEP_WAIT_MS_MIN", 1);
   const { sp, log } = client(t);
   const tasks = sp.tasks(`grace period ${process.pid}`, KEEP);
   const job = await tasks.enqueue("run", []);
@@ -207,7 +207,7 @@ for (const [title, refused, reason = /was not enqueued/] of [
 ]) {
   for (const isChild of [false, true]) {
     test(`${title} makes ${isChild ? "the child of a saga" : "a saga"} wait without an attempt`, async (t) => {
-      shorten(t, "steps/misfits", "MISFIT_DELAY_MS", 1);
+      shorten(t, "steps/replay/misfits", "MISFIT_DELAY_MS", 1);
       let isCorrected = false;
       const notify = async () => isCorrected || (await refused(currentJob(), tasks));
       const run = async ({ onFailure, step, child }) => {
@@ -229,7 +229,7 @@ for (const [title, refused, reason = /was not enqueued/] of [
 }
 
 test("a job that passes a Date to its first cleanup after a charge waits without an attempt", async (t) => {
-  shorten(t, "steps/misfits", "MISFIT_DELAY_MS", 1);
+  shorten(t, "steps/replay/misfits", "MISFIT_DELAY_MS", 1);
   let paidAt = new Date();
   const run = async ({ onFailure, step }) => {
     await step("charge", () => events.push("charge"));

@@ -292,7 +292,7 @@ for (const ending of ["returns", "sleeps"]) {
       await Promise.race([step("hangs", () => (begun.open(), NEVER)), begun.opened]);
       if (ending === "sleeps") await sleep("nap", 1);
     };
-    shorten(t, "steps/run", "STEP_WAIT_MS_MIN", 1);
+    shorten(t, "steps/lifecycle/run", "STEP_WAIT_MS_MIN", 1);
     const { log, sent } = await mockWorker(t, handle, {}, { visibilityMs: 100 });
     await sent(ending === "sleeps" ? "/queue/suspend" : "/queue/ack");
     assert.equal(log.warnings.filter((line) => /has waited \d+ s for step "hangs"/.test(line)).length, 1);
@@ -300,7 +300,7 @@ for (const ending of ["returns", "sleeps"]) {
 }
 
 test("a cancel aborts the signal of a step that has outlasted its function, and ends the wait for it", async (t) => {
-  shorten(t, "steps/run", "UNWIND_MS", 1);
+  shorten(t, "steps/lifecycle/run", "UNWIND_MS", 1);
   const begun = gate();
   const { job } = await durable(t, ({ step, signal }) =>
     Promise.all([step("hangs", () => (begun.open(signal), NEVER)), step("check", assert.fail)]),
@@ -475,7 +475,7 @@ test("the loser of a race inside a step delays neither that step nor a later tim
 });
 
 test("the work after each gathered sleep has its own time limit", async (t) => {
-  shorten(t, "steps/suspender", "TIME_LIMIT_SHARE", 1e-12);
+  shorten(t, "steps/waiting/suspender", "TIME_LIMIT_SHARE", 1e-12);
   const tasks = client(t).sp.tasks(`gathered sleeps ${process.pid}`, KEEP);
   const job = await tasks.enqueue("run", []);
   const handle = ({ sleep, step, receipt }) =>

@@ -25,7 +25,7 @@ import {
   until,
 } from "./helpers.mjs";
 
-internals("steps/run").BRIEF_WAIT_MS = HANG_MS; // a slow node would cause gaps
+internals("steps/lifecycle/run").BRIEF_WAIT_MS = HANG_MS; // a slow node would cause gaps
 
 const STORED = [200, { dropped: false }];
 const refusal = (status, code, fields) => [status, { code, retry: "no", ...fields }];
@@ -72,7 +72,7 @@ test("a value belongs to the innermost step, also beside a concurrent step and u
 });
 
 test("a suspension flushes, a replayed step emits nothing, and a later step begins without a value", async (t) => {
-  shorten(t, "steps/stream-sender", "INTERVAL_MS", 10 * HANG_MS);
+  shorten(t, "steps/streams/stream-sender", "INTERVAL_MS", 10 * HANG_MS);
   const { job, stopsAt } = await durable(t, async ({ emit, step, waitFor }) => {
     await step("a", () => emit(1));
     emit(2);
@@ -188,7 +188,7 @@ for (const [path, requestFor, ending] of [
   ["/queue/bury", ({ topic, receipt }) => ({ topic, receipt, reason: "over" }), ["job_failed"]],
 ]) {
   test(`a function that ends its delivery with ${path} keeps all values`, async (t) => {
-    shorten(t, "steps/stream-sender", "INTERVAL_MS", 10 * HANG_MS);
+    shorten(t, "steps/streams/stream-sender", "INTERVAL_MS", 10 * HANG_MS);
     const { sp, job } = await durable(t, async (message) => {
       [1, 2].forEach(message.emit);
       await sp.call(path, requestFor(message));
@@ -379,7 +379,7 @@ test("a cleanup reads the stream of a job that waits for the key of its job's pa
 });
 
 test("the first value goes at once, and later ones share a request", async (t) => {
-  shorten(t, "steps/stream-sender", "INTERVAL_MS", 10 * HANG_MS);
+  shorten(t, "steps/streams/stream-sender", "INTERVAL_MS", 10 * HANG_MS);
   const handle = async ({ emit }) => {
     for (const value of [1, 2, 3]) {
       emit(value);
@@ -415,12 +415,12 @@ for (const [title, response, warning, hasGap] of [
 }
 
 test("a batch without a response delays only the first step, and each step stores a gap", async (t) => {
-  shorten(t, "steps/run", "BRIEF_WAIT_MS", 1);
-  shorten(t, "steps/run", "FLUSH_WAIT_MS", 2);
+  shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
+  shorten(t, "steps/lifecycle/run", "FLUSH_WAIT_MS", 2);
   const responded = gate();
   const handle = async ({ step, emit, retrying }) => {
     await step("a", () => emit(1));
-    internals("steps/run").BRIEF_WAIT_MS = 10 * HANG_MS;
+    internals("steps/lifecycle/run").BRIEF_WAIT_MS = 10 * HANG_MS;
     await retrying({ attempts: 1 }).step("b", () => emitAndThrow(2));
   };
   const { sent, requests, log } = await mockWorker(t, handle, { "/queue/emit": () => responded.opened });
@@ -433,8 +433,8 @@ test("a batch without a response delays only the first step, and each step store
 
 /** Only the node's response, the time limit, an interruption or a stop ends a flush. */
 function withPatientFlush(t) {
-  shorten(t, "steps/run", "BRIEF_WAIT_MS", 0);
-  shorten(t, "steps/run", "FLUSH_WAIT_MS", 10 * HANG_MS);
+  shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 0);
+  shorten(t, "steps/lifecycle/run", "FLUSH_WAIT_MS", 10 * HANG_MS);
 }
 
 /** A response that comes at the end of the test. Without any, the client's retries would keep the process alive. */
@@ -551,7 +551,7 @@ test("a stream works with fake timers, and no timer or abandoned reader keeps th
       const worker = tasks.worker({ run });
       const stream = (await tasks.enqueue("run", [])).stream();
       for (let count = 0; count < 3; count++) console.log((await stream.next()).value.value);
-      require("./node_modules/simpul/dist/steps/stream-sender.js").INTERVAL_MS = ${10 * HANG_MS};
+      require("./node_modules/simpul/dist/steps/streams/stream-sender.js").INTERVAL_MS = ${10 * HANG_MS};
       finish();
       await worker.stop();
     })();`);

@@ -115,7 +115,7 @@ test("idle with throwOnFailure throws a bulk worker's error once, and ignores na
 });
 
 test("a reader follows a stream across a sleep that advance ends", async (t) => {
-  shorten(t, "steps/run", "BRIEF_WAIT_MS", HANG_MS);
+  shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", HANG_MS);
   const tasks = client(t, { urls: server.url }).sp.tasks("streams", { keepMs: 30 * DAY_MS });
   tasks.worker({
     async talk() {

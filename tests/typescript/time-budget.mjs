@@ -142,7 +142,7 @@ test("the failure of a concurrent step counts", async (t) => {
 });
 
 test("a step that waits for later steps does not hang", async (t) => {
-  t.mock.getter(internals("steps/run").Run.prototype, "harmlessWaitMs", () => 10);
+  t.mock.getter(internals("steps/lifecycle/run").Run.prototype, "harmlessWaitMs", () => 10);
   const done = gate();
   const { tasks, invoke, log } = timerFunction(t, async ({ job, endBudget, step }) => {
     async function work() {

@@ -6,11 +6,11 @@ import { currentJob, Reject } from "simpul";
 
 import { durable, gate, internals, NEVER, shorten, until } from "./helpers.mjs";
 
-const { Run } = internals("steps/run");
+const { Run } = internals("steps/lifecycle/run");
 
 /** Runs `order` after it has stored a refund. Each job has one attempt. */
 async function shop(t, order, { hasRefund = true } = {}) {
-  shorten(t, "steps/run", "UNWIND_MS", 0);
+  shorten(t, "steps/lifecycle/run", "UNWIND_MS", 0);
   const runs = new Map();
   const { execute } = Run.prototype;
   t.mock.method(Run.prototype, "execute", function () {

@@ -160,7 +160,7 @@ test("a client without the transformer leaves the job to others, can signal it, 
 });
 
 test("a step that a worker's transformer cannot read does not undo its saga", async (t) => {
-  shorten(t, "steps/misfits", "MISFIT_DELAY_MS", 50);
+  shorten(t, "steps/replay/misfits", "MISFIT_DELAY_MS", 50);
   class Money {
     cents = 5;
   }

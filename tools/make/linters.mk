@@ -32,7 +32,7 @@ js-lint: js  ## eslint, prettier and a check for import cycles over the TypeScri
 	@$(call with_node,$(JS)/node_modules/.bin/eslint --max-warnings 0 --config $(JS)/eslint.manual.mjs $(VIEWER))
 	@$(call with_node,$(JS)/node_modules/.bin/prettier --check --log-level warn --config $(JS)/package.json $(VIEWER))
 
-$(JS)/dist/index.js: $(JS)/node_modules/.package-lock.json $(wildcard $(JS)/src/*.ts $(JS)/src/*/*.ts) $(JS)/package.json $(JS)/tsconfig.json $(JS)/generate.mjs $(JS)/vendor.mjs $(JS)/bundle.mjs docs/api_spec.yaml
+$(JS)/dist/index.js: $(JS)/node_modules/.package-lock.json $(wildcard $(JS)/src/*.ts $(JS)/src/*/*.ts $(JS)/src/*/*/*.ts) $(JS)/package.json $(JS)/tsconfig.json $(JS)/generate.mjs $(JS)/vendor.mjs $(JS)/bundle.mjs docs/api_spec.yaml
 	@echo "js"; rm -rf $(JS)/dist; cd $(JS) && npm run --silent build
 
 $(JS)/node_modules/.package-lock.json: $(JS)/package-lock.json

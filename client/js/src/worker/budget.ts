@@ -1,6 +1,6 @@
 /**
  * The time budget of `stopAfterMs`. `budget.py` has the same rules. At its end the workers start no more functions, and
- * interrupt none. `steps/step-gate.ts` requeues the durable jobs that still run.
+ * interrupt none. `steps/waiting/step-gate.ts` requeues the durable jobs that still run.
  */
 
 import { now, sleep } from "../common/clock";

@@ -1,0 +1,16 @@
+/** The call that `onFailure` stores. */
+
+import { type EncodingContext, prepareMessage } from "../../queue/outgoing";
+import { cleanupNamed } from "../../queue/publish-span";
+import { checkCall, type TaskCall } from "../../tasks/task-call";
+
+/** Returns a function for the JSON of an `OutgoingMessage` of the API, for a job of `topic`. */
+export function encodeCleanup(context: EncodingContext, topic: string, name: string, call: TaskCall): () => string {
+  checkCall(call, "cleanup");
+  if (call.topic !== topic) {
+    throw new TypeError(`A cleanup needs a task of its job's topic ${topic}, but this one is of ${call.topic}.`);
+  }
+  const timing = (["delayMs", "at", "ttlMs"] as const).find((option) => call.options[option] !== undefined);
+  if (timing) throw new TypeError(`A cleanup runs as soon as its job has failed, and never expires. Remove ${timing}.`);
+  return prepareMessage(context, topic, call.data, call.options, cleanupNamed(name));
+}

@@ -1,0 +1,174 @@
+/**
+ * Keeps the winner of a race between a step and something that is not stored, such as a plain timer.
+ *
+ * A replayed step returns at once, and would win. So an entry records that the step was overtaken by the job's next
+ * call, and in a replay the step waits until the job makes that call again.
+ *
+ * The entry is stored at once if the job's function has provably stopped awaiting the step. Otherwise the step is only
+ * a suspect, because a delay in each replay would harm jobs without a race. It gets its entry when a replay goes on
+ * without that call, and the job then runs again before it does any work.
+ */
+
+import { nextIteration, now, waitAtMost } from "../../common/clock";
+import type { Scope } from "../../common/scope";
+import { isAwaitedByJob, isLeftByJob } from "../lifecycle/awaiters";
+import type { EndingEntries } from "../storage/endings";
+import { isConcluded, type Journal } from "../storage/journal";
+import type { Run } from "../lifecycle/run";
+import { SlowReplays } from "./slow-replays";
+import type { StepCall } from "../lifecycle/step-calls";
+
+/** One call checks only so many steps, because each check takes a stack trace. A timeout hits the oldest first. */
+const SUSPECTS_MAX = 16;
+/** A step waits this much longer than the earlier run had lasted. After that, a deploy has removed the race. */
+export const REPLAY_MARGIN_MS = 5_000;
+
+/** A step that returns sooner is not checked for a lost race at its end, because it would pay most for the trace. */
+const RACE_MS_MIN = 3;
+
+/** The steps that a call may have overtaken. */
+export interface Suspects {
+  running: StepCall[];
+  returned: Scope[];
+  /** The running steps that were pending for long enough to lose against a timer. */
+  slow: string[];
+}
+
+/** The calls of one event-loop iteration share their stack traces. */
+interface Check {
+  begun: Promise<unknown>;
+  areAwaited: Map<StepCall, Promise<boolean | undefined>>;
+  /** How many more calls may take a trace of their own. The others only make suspects. */
+  tracesLeft: number;
+}
+
+export class LostRaces {
+  /** The steps that have run and returned since the last call. */
+  private returned: Scope[] = [];
+  /** The suspects of earlier runs that have returned in this one, each with the call that has yet to follow. */
+  private readonly unconfirmed = new Map<string, string>();
+  /** The steps that have returned while the job's function did not await them. */
+  private readonly unawaited: string[] = [];
+  private nextCheck: Check | undefined;
+  private graceEndsAt: number | undefined;
+  private heldCount = 0;
+  private readonly slowReplays: SlowReplays;
+
+  constructor(
+    private readonly run: Run,
+    private readonly journal: Journal,
+    private readonly entries: EndingEntries,
+  ) {
+    this.slowReplays = new SlowReplays(run, journal, entries);
+  }
+
+  /** Whether this replay has yet to show that it is on the earlier run's branch. */
+  get expectsCalls(): boolean {
+    return this.unconfirmed.size > 0;
+  }
+
+  onReturn(step: Scope, isReplayed: boolean): void {
+    const { name } = step;
+    if (!isReplayed && this.returned.length < SUSPECTS_MAX) {
+      this.returned.push(step);
+      if (now() - step.startedAt >= RACE_MS_MIN && isLeftByJob()) this.unawaited.push(name);
+    }
+    const next = this.journal.notes.suspects.get(name.toWellFormed())?.next;
+    if (next === undefined || this.entries.wasCalledAfter(next, 0) || this.entries.has("overtaken", name)) return;
+    this.unconfirmed.set(name, next);
+  }
+
+  /** Undefined if the call has overtaken no step, as when a stored outcome has led to it. */
+  onCall(name: string, caller: Scope): Suspects | undefined {
+    if (this.heldCount > 0 || this.expectsCalls || this.slowReplays.isChecking) caller.changed.notify();
+    for (const [step, next] of this.unconfirmed) if (next === name.toWellFormed()) this.unconfirmed.delete(step);
+    const sinceLastCall = this.returned;
+    this.returned = [];
+    if (this.run.order.isResuming) return undefined;
+    const isBeside = (step: Scope) => step.parent!.step === caller.step;
+    const running: StepCall[] = [];
+    let checksLeft = SUSPECTS_MAX;
+    for (const call of this.run.stepCalls.pending) {
+      if (call.scope?.kind !== "step" || !isBeside(call.scope)) continue;
+      if (call.isObserved) running.push(call);
+      if (--checksLeft === 0) break;
+    }
+    const returned = sinceLastCall.filter(isBeside);
+    const slow = running.filter(({ scope }) => now() - scope!.startedAt >= RACE_MS_MIN).map(({ scope }) => scope!.name);
+    return running.length + returned.length > 0 ? { running, returned, slow } : undefined;
+  }
+
+  async storeBefore(next: Scope, { running, returned, slow }: Suspects): Promise<void> {
+    const { run, journal, entries } = this;
+    const checking = this.slowReplays.checkBranch(next, slow);
+    if (checking) await checking;
+    if (run.suspension) return;
+    const overtaking = { next: next.name.toWellFormed(), run_ms: Math.ceil(run.elapsedMs) };
+    for (const { name } of returned) journal.notes.addSuspect(name, overtaking);
+    if (running.length === 0) return;
+    const check = (this.nextCheck ??= this.newCheck());
+    for (const call of running) {
+      if (!check.areAwaited.has(call))
+        check.areAwaited.set(
+          call,
+          check.begun.then(() => call.isAwaitedByJob()),
+        );
+    }
+    const areAwaited = await Promise.all(running.map((call) => check.areAwaited.get(call)!));
+    const left = running.filter((_, index) => !areAwaited[index]);
+    const isNextAwaited = left.length > 0 && check.tracesLeft-- > 0 && (await isAwaitedByJob());
+    for (const call of left) {
+      const { name, isClosed } = call.scope!;
+      if (entries.has("overtaken", name)) continue;
+      if (isNextAwaited && !isClosed) entries.store(next, "overtaken", name, overtaking);
+      else if (isClosed) journal.notes.addSuspect(name, overtaking);
+      else journal.notes.addRunningSuspect(name, overtaking);
+    }
+  }
+
+  /** Before a suspension, no result may be left that could carry the suspicions. Likely ones then get an entry. */
+  async storeSuspicions(): Promise<void> {
+    const step = this.unawaited.find((name) => this.journal.notes.isUnsent(name));
+    if (step !== undefined) await this.journal.storeEnding(this.entries.nameOf("suspected", step), {});
+  }
+
+  /** For a call without a stored outcome, or a function that has returned. Requeues the job if it has left its branch. */
+  async checkBranch(scope: Scope): Promise<void> {
+    const { run, journal, entries } = this;
+    this.graceEndsAt ??= now() + run.briefWaitMs;
+    const isOver = () => !this.expectsCalls || Boolean(run.owner.interruption);
+    await waitAtMost(Math.max(this.graceEndsAt - now(), 0), scope.changed.until(isOver));
+    if (isOver()) return;
+    for (const step of this.unconfirmed.keys()) {
+      if (entries.has("overtaken", step)) continue;
+      entries.store(scope, "overtaken", step, journal.notes.suspects.get(step.toWellFormed())!);
+    }
+    await entries.writing;
+    run.suspend({ postponeMs: 1 });
+  }
+
+  /** Holds back a step that was overtaken in an earlier run. Undefined for any other. */
+  untilOvertaken(step: Scope, callNumber: number): Promise<void> | undefined {
+    const ending = this.entries.earlier("overtaken", step.name)?.result;
+    if (!ending || this.journal.notes.suspects.get(step.name.toWellFormed()) === null) return undefined;
+    return this.hold(step, callNumber, ending.next, ending.run_ms + REPLAY_MARGIN_MS);
+  }
+
+  private newCheck(): Check {
+    const begun = nextIteration().then(() => (this.nextCheck = undefined));
+    return { begun, areAwaited: new Map(), tracesLeft: SUSPECTS_MAX };
+  }
+
+  private async hold(step: Scope, callNumber: number, next: string, waitMs: number): Promise<void> {
+    const isNeedless = () => Boolean(step.phaseOutcome ?? this.run.owner.interruption);
+    const isOver = () => isNeedless() || this.entries.wasCalledAfter(next, callNumber);
+    const stored = this.journal.earlierStep(step.name);
+    const release = stored && isConcluded(stored) ? this.run.order.holdFrom(stored.position) : undefined;
+    this.heldCount++;
+    await waitAtMost(waitMs, step.changed.until(isOver));
+    this.heldCount--;
+    release?.();
+    if (!isOver()) this.journal.notes.addSuspect(step.name, null);
+    step.startedAt = now();
+  }
+}

@@ -1,0 +1,77 @@
+/**
+ * The notes beside the results of steps: that a result was `undefined`, and which steps may have lost a race.
+ *
+ * A suspicion goes with the next result that the run stores, so it needs neither a request nor an entry of its own.
+ */
+
+import type { Schemas } from "../../common/api";
+
+/** The most that the suspicions of one job may take of its journal. */
+const SUSPECTS_BYTES_MAX = 32 * 1024;
+
+/** The job has gone on to a call, and no stored outcome had led to it. */
+export interface Overtaking {
+  next: string;
+  /** How long the run had lasted by then. */
+  run_ms: number;
+}
+
+interface Notes {
+  /** JSON has only null. */
+  undefined?: true;
+  /** By the name of the step. Null withdraws an earlier suspicion. */
+  suspects?: [string, Overtaking | null][];
+}
+
+export class StepNotes {
+  /** Those of earlier runs. */
+  readonly suspects = new Map<string, Overtaking | null>();
+  private readonly unsent = new Map<string, Overtaking | null>();
+  /** The last call beside each running suspect. */
+  private readonly lastCalls = new Map<string, Overtaking>();
+  private bytesLeft = SUSPECTS_BYTES_MAX;
+
+  onLoaded({ notes }: Schemas["Step"]): void {
+    const { suspects } = (notes ?? {}) as Notes;
+    if (!suspects) return;
+    this.bytesLeft -= Buffer.byteLength(JSON.stringify(notes));
+    for (const [step, overtaking] of suspects) this.suspects.set(step, overtaking);
+  }
+
+  addSuspect(step: string, overtaking: Overtaking | null): void {
+    this.unsent.set(step.toWellFormed(), overtaking);
+  }
+
+  isUnsent(step: string): boolean {
+    return this.unsent.has(step.toWellFormed());
+  }
+
+  /** Of the many calls that may begin beside a step, it stores the first at once, and the last with that step. */
+  addRunningSuspect(step: string, overtaking: Overtaking): void {
+    if (!this.lastCalls.has(step) || this.unsent.has(step)) this.addSuspect(step, overtaking);
+    this.lastCalls.set(step, overtaking);
+  }
+
+  /** The member of a request that follows this result, if any. Suspicions that do not fit wait for the next result. */
+  encode(step: string, result: unknown, roomBytes: number): string {
+    const lastCall = this.lastCalls.get(step);
+    if (lastCall) this.addSuspect(step, lastCall);
+    const notes: Notes = result === undefined ? { undefined: true } : {};
+    if (this.unsent.size > 0) {
+      const json = JSON.stringify({ ...notes, suspects: [...this.unsent] });
+      const bytes = Buffer.byteLength(json);
+      if (bytes > this.bytesLeft) this.unsent.clear();
+      else if (bytes < roomBytes) {
+        this.bytesLeft -= bytes;
+        this.unsent.clear();
+        return `,"notes":${json}`;
+      }
+    }
+    return notes.undefined ? `,"notes":${JSON.stringify(notes)}` : "";
+  }
+}
+
+/** Whether the step's function has returned `undefined`. */
+export function hasReturnedUndefined({ notes }: Schemas["Step"]): boolean {
+  return (notes as Notes | undefined)?.undefined === true;
+}
