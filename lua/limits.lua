@@ -86,6 +86,7 @@ Limits.signals_max = 100
 Limits.cleanups_max = 100
 Limits.step_bytes_max = 262144
 Limits.journal_bytes_max = 1048576
+Limits.sent_records_bytes_max = 524288
 Limits.journal_errors_max = 20
 Limits.journal_error_bytes_max = 300
 Limits.children_max = 10000

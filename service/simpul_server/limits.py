@@ -161,6 +161,8 @@ STEP_BYTES_MAX = 256 * 1024
 """The `result` of one step, or the `data` of one signal."""
 JOURNAL_BYTES_MAX = 1024 * 1024
 """All steps and signals of one job together, with their names."""
+SENT_RECORDS_BYTES_MAX = 512 * 1024
+"""What one job remembers of the messages and signals that it has sent outside of steps."""
 JOURNAL_ERRORS_MAX = 20
 """How many errors of its last attempts a job with steps keeps."""
 JOURNAL_ERROR_BYTES_MAX = 300

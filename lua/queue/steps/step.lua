@@ -11,11 +11,14 @@
 --   following?: further steps, as a MessagePack array of name, result, name, result and so on
 --   nested?: 1 = each step runs inside another step
 --   run_ms?: how long each step ran, in their order and separated by spaces; 0 or empty = unknown
+--   pivot?: 1 = the job's held cleanups are dropped if the first step is new; only = they are dropped, and no step is stored
+--   sent?: 1 = name and result are those of a sent record (see queue/lib/steps/sent_records), and no step is stored
 -- Replies:
---   OK entry:bytes: the stored entries of these steps, concatenated. An entry may come from an earlier call
+--   OK entry:bytes: the stored entries of these steps, concatenated. An entry may come from an earlier call. If no step was to be
+--     stored, this is the entry that a step with the result null would have
 --   RECEIPT_EXPIRED (from queue/lib/delivery/receipt): refused: the visibility timeout has passed, or the delivery was nacked
 --   JOURNAL_FULL (from queue/lib/steps/journal_pages): refused: the job's journal would exceed one of its limits
--- Complexity: O(b) with b bytes in the results. A repeat reads the journal, about 1 MiB at most
+-- Complexity: O(b) with b bytes in the results. A repeat or a pivot reads the journal, about 1 MiB at most
 -- Retry: always safe
 
 -- Called when a worker has run one or more steps of a durable job. A job's journal is the stored record of its steps, signals
@@ -23,8 +26,10 @@
 -- running the steps again. The receipt check keeps a worker that has been replaced from storing results.
 local Memory = require("lib.memory")
 local Receipt = require("queue.lib.delivery.receipt")
+local CleanupEntry = require("queue.lib.jobs.cleanup_entry")
 local JournalEntry = require("queue.lib.steps.journal_entry")
 local JournalPages = require("queue.lib.steps.journal_pages")
+local SentRecords = require("queue.lib.steps.sent_records")
 local Queue = require("queue.lib.storage.queue")
 
 local queue, refusal = Queue.open(KEYS.fence, ARGV.fence, KEYS.queue)
@@ -36,6 +41,26 @@ if code ~= OK then
   return { code }
 end
 local journal = JournalPages.open(queue, ARGV.id)
+
+-- A dropped cleanup keeps its entry, so that a replay does not store it again.
+local drops_cleanups = ARGV.pivot == "only" or ARGV.pivot == "1" and not JournalPages.has_outcome(journal, ARGV.name)
+if drops_cleanups then -- rare
+  for _, entry in ipairs(JournalEntry.entries_in(JournalPages.text_of(journal), CleanupEntry.cleanup_section)) do
+    local held = CleanupEntry.held_message(entry)
+    if held then
+      JournalPages.replace_step(journal, entry, CleanupEntry.dropped_entry(entry, held.id))
+    end
+  end
+end
+if ARGV.sent == "1" or ARGV.pivot == "only" then -- rare
+  if ARGV.sent == "1" then
+    SentRecords.add(journal, ARGV.name, ARGV.result)
+  end
+  Memory.ignore_maxmemory(queue.messages)
+  JournalPages.save(journal)
+  return { OK, JournalEntry.build_step(ARGV.name, "done", queue.now_ms, 0, "null") }
+end
+
 local steps = ARGV.following ~= "" and cmsgpack.unpack(ARGV.following) or {}
 -- Put the first step's name and result at the indexes -1 and 0, before the following steps. That costs less than shifting the
 -- list.

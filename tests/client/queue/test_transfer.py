@@ -181,8 +181,8 @@ def test_bad_input_is_refused_with_its_line(sp: Simpul, name: Name) -> None:
     for text, said in {
         "": "is empty",
         '{"to":"ada"}\n': "line 1 is not the beginning of an export",
-        '{"simpul_export":8}\n': "format 8, and this release reads up to 7",
-        '{"simpul_export":"1"}\n': 'line 1: simpul_export is "1", but must be an integer from 1 to 7, without quotes',
+        '{"simpul_export":9}\n': "format 9, and this release reads up to 8",
+        '{"simpul_export":"1"}\n': 'line 1: simpul_export is "1", but must be an integer from 1 to 8, without quotes',
         '{"simpul_export":0}\n': "simpul_export is 0, but must be an integer",
         '{"simpul_export":1.5}\n': "simpul_export is 1.5, but must be an integer",
         '{"simpul_export":null}\n': "simpul_export is null, but must be an integer",

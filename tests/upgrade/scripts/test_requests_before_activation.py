@@ -18,7 +18,11 @@ pytestmark = pytest.mark.slow
 
 NEW_SCRIPTS: set[str] = set()
 """Scripts that the last release lacks. List one only if no request of that release needs it."""
-NEW_ARGUMENTS: set[tuple[str, str]] = set()
+NEW_ARGUMENTS: set[tuple[str, str]] = {
+    ("queue.step", "pivot"),
+    ("queue.step", "sent"),
+    ("queue.steps", "scoped"),
+}
 """Arguments that the last release lacks, with their scripts. List one only if it is empty in all its requests."""
 
 _PRINT_SCRIPTS = """

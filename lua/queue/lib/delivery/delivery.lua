@@ -135,8 +135,12 @@ function Delivery.after_acks(queue)
 end
 
 -- Appends a delivery to a reply. A negative attempt asks the consumer to handle no other message at the same time (see
--- queue/lib/delivery/poison_messages).
-function Delivery.describe(reply, id, delivery, attempt, record, generation, handle_alone)
+-- queue/lib/delivery/poison_messages). A "+" before the record says that the job has a journal, so a worker need not ask.
+function Delivery.describe(queue, reply, id, delivery, attempt, record, generation, handle_alone)
+  local may_have_journal = not queue.config or queue.config.has_jobs -- a retry may not have read the settings
+  if may_have_journal and redis.call("HEXISTS", queue.messages, Record.journal_field .. id) == 1 then
+    record = "+" .. record
+  end
   local to = #reply
   reply[to + 1] = id
   reply[to + 2] = Receipt.build(generation, delivery, id)
@@ -158,7 +162,7 @@ function Delivery.deliver_again(queue, first_outcome, from, outcome, reply)
       local record = redis.call("HGET", queue.messages, id)
       record = record .. (queue.shared and redis.call("HGET", queue.shared, id) or "")
       local attempt, generation = Record.attempt_of(delivered), Record.generation_of_delivery(delivered)
-      Delivery.describe(reply, id, delivery, attempt, record, generation, PoisonMessages.has_vanished(delivered))
+      Delivery.describe(queue, reply, id, delivery, attempt, record, generation, PoisonMessages.has_vanished(delivered))
     end
   end
   -- The outcome counts these retries, because queue.undeliver may requeue a message only if no caller has received it.

@@ -1,8 +1,9 @@
 -- The format of a cleanup's entry in its job's journal (see queue/lib/jobs/cleanup and queue/lib/steps/journal_entry).
 --
--- The entry is in section `c`. Its state is `held` until the job fails, and `released` once the cleanup is published. Its value
--- begins with the cleanup's message id. In a held entry, the ordering key, priority, keep_ms, headers and payload follow, each
--- after a "\2". simpul_server/queue/jobs/cleanups.py uses the same format.
+-- The entry is in section `c`. Its state is `held` until the job fails, and `released` once the cleanup is published. It is
+-- `dropped` if the job has passed a pivot, a step after which its work is not undone. The value begins with the cleanup's message
+-- id. In a held entry, the ordering key, priority, keep_ms, headers and payload follow, each after a "\2".
+-- simpul_server/queue/jobs/cleanups.py uses the same format.
 local JournalEntry = require("queue.lib.steps.journal_entry")
 
 local CleanupEntry = {}
@@ -16,6 +17,10 @@ end
 
 function CleanupEntry.released_entry(held, id)
   return JournalEntry.with_outcome(held, "released", id)
+end
+
+function CleanupEntry.dropped_entry(held, id)
+  return JournalEntry.with_outcome(held, "dropped", id)
 end
 
 -- Returns the message in a held cleanup's entry as a table, or nil for any other entry.

@@ -1,8 +1,9 @@
 -- Truncates a journal at a step, so that queue.rerun can run the job again from that step.
 --
--- A `cut` is a table with two lists of journal entries. `steps` are the steps to remove. `signals` are the signals that none of
--- the remaining waits has received, which the user may keep or drop. They are found by matching signals with waits, and not by
--- their positions among the steps, because an import changes those positions.
+-- A `cut` is a table with three lists of journal entries. `steps` are the steps to remove, and `sent` the records of what the job
+-- has sent after the first of them (see queue/lib/steps/sent_records). `signals` are the signals that none of the remaining waits
+-- has received, which the user may keep or drop. They are found by matching signals with waits, and not by their positions among
+-- the steps, because an import changes those positions.
 local JournalEntry = require("queue.lib.steps.journal_entry")
 
 local JournalCut = {}
@@ -33,16 +34,21 @@ end
 -- Returns the cut that removes the entry `first`, all later steps, and all unfinished sleeps and waits. `first` may itself be one
 -- of a job's concurrent waits (see queue/lib/steps/open_calls).
 function JournalCut.at(text, first)
-  local kept, removed, is_reached = {}, {}, false
-  for _, step in ipairs(JournalEntry.entries_in(text, JournalEntry.step_section)) do
-    local state = JournalEntry.state_of(step)
-    is_reached = is_reached or step == first
-    table.insert((is_reached or state == "sleeping" or state == "waiting") and removed or kept, step)
+  local kept, removed, sent, is_reached = {}, {}, {}, false
+  for _, entry in ipairs(JournalEntry.entries_in(text, JournalEntry.all_sections)) do
+    local section, state = JournalEntry.section_of(entry), JournalEntry.state_of(entry)
+    if section == JournalEntry.step_section then
+      is_reached = is_reached or entry == first
+      table.insert((is_reached or state == "sleeping" or state == "waiting") and removed or kept, entry)
+    elseif section == JournalEntry.sent_section and is_reached then
+      table.insert(sent, entry)
+    end
   end
   for _, call in ipairs(JournalEntry.entries_in(text, JournalEntry.open_section)) do
     table.insert(removed, call)
   end
-  return { steps = removed, signals = unreceived_signals(kept, JournalEntry.entries_in(text, JournalEntry.signal_section)) }
+  local signals = unreceived_signals(kept, JournalEntry.entries_in(text, JournalEntry.signal_section))
+  return { steps = removed, sent = sent, signals = signals }
 end
 
 -- Returns a signal's name without a number such as " #2". Numbered signals are kept or dropped together, because a job that reads
@@ -70,6 +76,9 @@ function JournalCut.apply(text, cut, choices)
   local is_removed, kept = {}, {}
   for _, step in ipairs(cut.steps) do
     is_removed[step] = true
+  end
+  for _, record in ipairs(cut.sent) do
+    is_removed[record] = true
   end
   for _, signal in ipairs(cut.signals) do
     is_removed[signal] = choices[base_name(signal)] == "drop"

@@ -5,10 +5,11 @@
 -- `page_bytes`, its entries move to "full pages", which are rewritten only when one of their steps changes. The last page can
 -- still have any length: a journal that was moved, imported or written in data layout 5 is entirely in it until the next write.
 --
--- A small index has a hash of the name of each step in the full pages. It shows that a step is new without reading those pages.
+-- A small index has a hash of the name of each step and sent record in the full pages. It shows that a name is new without reading
+-- those pages.
 --
 -- Open concurrent waits (see queue/lib/steps/open_calls) have a page of their own, and do not count towards the journal's limits.
--- The run times of steps do not count either, so whether a journal fits does not depend on timing.
+-- Nor does what Simpul adds to the job's own data: the run times of steps, the digests of children, and the sent records.
 -- Replies:
 --   JOURNAL_FULL unit:text limit: refused: the job would have more than this many steps, signals or bytes
 local Limits = require("limits")
@@ -23,7 +24,7 @@ local page_bytes = 512
 
 -- Reads the last page of a job's journal, and returns the table that the functions below take as `journal`:
 --   last         the text of the last page
---   full         the totals of the full pages: pages, steps, signals and bytes
+--   full         the totals of the full pages: pages, steps, signals and bytes, and sent_bytes if they have sent records
 --   text, pages  the whole text and the full pages, once JournalPages.text_of has read them
 --   index        the parts of the index that were read, by number
 --   changed      the full pages that JournalPages.save must write, by number
@@ -75,28 +76,55 @@ local function index_of(journal, name)
   return journal.index[number], string.sub(hash, 2, 6) .. " "
 end
 
--- Returns the entry of the named step, if any. It reads the full pages only if the index has the name's hash.
-function JournalPages.find_step(journal, name)
-  local entry = JournalEntry.find(journal.last, JournalEntry.step_section, name)
+-- Returns the entry of the named step, if any. It reads the full pages only if the index has the name's hash. With `section`, it
+-- finds a sent record instead.
+function JournalPages.find_step(journal, name, section)
+  section = section or JournalEntry.step_section
+  local entry = JournalEntry.find(journal.last, section, name)
   if entry or journal.full.pages == 0 then
     return entry
   end
   local part, mark = index_of(journal, name)
   local may_be_stored = string.find(part.marks, mark, 1, true)
-  return may_be_stored and JournalEntry.find(JournalPages.text_of(journal), JournalEntry.step_section, name)
+  return may_be_stored and JournalEntry.find(JournalPages.text_of(journal), section, name)
+end
+
+-- Returns whether the named step is stored, and does not await another attempt.
+function JournalPages.has_outcome(journal, name)
+  local stored = JournalPages.find_step(journal, name)
+  return stored and JournalEntry.state_of(stored) ~= "retrying"
+end
+
+-- Returns how many bytes of the journal do not count towards its size limit, apart from the sent records in its full pages.
+-- `last` is its last page. Digests are free only up to that limit, so that the whole journal still fits into one import.
+local function uncounted_bytes(journal, last)
+  JournalPages.text_of(journal) -- reads the pages
+  local text = table.concat(journal.pages) .. last
+  local digest_bytes = math.min(JournalEntry.digest_bytes(text), Limits.journal_bytes_max)
+  local mark_bytes = JournalEntry.bytes_in(text, JournalEntry.scope_section)
+  return JournalEntry.run_time_bytes(text) + digest_bytes + mark_bytes + JournalEntry.bytes_in(last, JournalEntry.sent_section)
 end
 
 -- Appends entries of any section, or returns a refusal if the journal would be too large. JournalPages.save writes them.
 function JournalPages.append_text(journal, text)
   local last = journal.last .. text
-  local excess = journal.full.bytes + #last - Limits.journal_bytes_max
+  local excess = journal.full.bytes - (journal.full.sent_bytes or 0) + #last - Limits.journal_bytes_max
   if excess > 0 then -- rare
-    JournalPages.text_of(journal) -- reads the pages
-    if excess > JournalEntry.run_time_bytes(table.concat(journal.pages) .. last) then
+    if excess > uncounted_bytes(journal, last) then
       return { JOURNAL_FULL, "bytes", Limits.journal_bytes_max }
     end
   end
   journal.last = last
+end
+
+-- Returns the length of all sent records.
+function JournalPages.sent_bytes_of(journal)
+  return (journal.full.sent_bytes or 0) + JournalEntry.bytes_in(journal.last, JournalEntry.sent_section)
+end
+
+-- Appends an entry that does not count towards the journal's limits. JournalPages.save writes it.
+function JournalPages.append_uncounted(journal, entry)
+  journal.last = journal.last .. entry
 end
 
 -- Adds steps or signals, or returns a refusal if they do not all fit. JournalPages.save writes them.
@@ -217,11 +245,15 @@ local function fill_pages(journal)
     else
       pages[#pages + 1] = entry
     end
-    if section == JournalEntry.step_section then
+    if section == JournalEntry.step_section or section == JournalEntry.sent_section then
       local part, mark = index_of(journal, (JournalEntry.parse(entry)))
       part.marks = part.marks .. mark
       part.is_changed = true
+    end
+    if section == JournalEntry.step_section then
       full.steps = full.steps + 1
+    elseif section == JournalEntry.sent_section then
+      full.sent_bytes = (full.sent_bytes or 0) + #entry
     elseif section == JournalEntry.signal_section then
       full.signals = full.signals + 1
     end

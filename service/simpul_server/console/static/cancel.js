@@ -11,7 +11,7 @@ import { checkMessages } from "./shown.js";
 import { childCount, isOpen } from "./waits.js";
 
 function effectsOf({ state, journal: { steps = [], cleanups = [] } = {}, message: { headers = {} } }) {
-  const held = cleanups.filter((cleanup) => !cleanup.released).map(({ name }) => `“${name}”`);
+  const held = cleanups.filter((cleanup) => cleanup.message).map(({ name }) => `“${name}”`);
   const groups = steps
     .filter((step) => step.children && isOpen(step))
     .map(({ name, children }) => `“${name}” (${childCount(children.count)} in ${children.topic})`);

@@ -93,7 +93,8 @@ function attemptEvent({ attempt, at_ms, error }) {
   return { kind: `Attempt ${attempt}`, state: "failed", atMs: at_ms, details: [code(error)] };
 }
 
-function storedCleanupEvent({ name, at_ms, released }, hasEnded) {
+function storedCleanupEvent({ name, at_ms, released, message }, hasEnded) {
+  if (!released && !message) return { kind: "Cleanup", name, state: "dropped", atMs: at_ms, details: ["the job has passed its pivot"] };
   const state = hasEnded && !released ? "not run" : "stored";
   return { kind: "Cleanup", name, state, atMs: at_ms, details: [!hasEnded && "runs if the job fails or is cancelled"] };
 }

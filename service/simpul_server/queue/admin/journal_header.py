@@ -9,7 +9,7 @@ from msgspec import UNSET, UnsetType
 from msgspec.structs import replace
 
 from simpul_server.error_registry import FieldInvalid
-from simpul_server.queue.steps.journal import ImportedJournal, Journal
+from simpul_server.queue.steps.journal import ImportedJournal, Journal, Step
 
 _HEADER = "simpul-journal"
 _BEGINNING = '{"steps":['
@@ -19,13 +19,17 @@ _BEGINNING = '{"steps":['
 def with_journal_header(headers: dict[str, str] | None, journal: Journal | UnsetType) -> dict[str, str] | None:
     if journal is UNSET:
         return headers
-    steps = [
-        replace(step, result=UNSET, notes=UNSET) for step in journal.steps if step.failed_attempts or step.children
-    ]
+    steps = [_outline(step) for step in journal.steps if step.failed_attempts or step.children]
     looks_like_ours = (headers or {}).get(_HEADER, "").startswith(_BEGINNING)  # an import would trust it
     if not steps and not journal.cleanups and not looks_like_ours:
         return headers
     return {**(headers or {}), _HEADER: msgspec.json.encode(Journal(steps, [], [], journal.cleanups)).decode()}
+
+
+def _outline(step: Step) -> Step:
+    """The step without its large parts, which the journal itself has."""
+    children = replace(step.children, digest="") if step.children else UNSET
+    return replace(step, result=UNSET, notes=UNSET, children=children)
 
 
 def restore_from_header(prefix: str, headers: dict[str, str] | None, journal: ImportedJournal) -> None:

@@ -53,7 +53,7 @@ def test_race_with_a_blocking_client_survives_an_export(sp: SimpulFixture) -> No
 
     job = start(sp, sp, lambda: asyncio.run(decide()))
     file = io.BytesIO()
-    assert sp.topic("jobs").export_to(file).format == 7
+    assert sp.topic("jobs").export_to(file).format == 8
     sp.topic("jobs").purge("delayed")
     sp.topic("jobs").import_from(io.BytesIO(file.getvalue()))
     for name in ("rejected", "approved"):
