@@ -50,6 +50,12 @@ class Activity:
         self.blocked_by: set[Activity] = set()
         """The sleeps, waits and refused calls inside this step that wait for the other steps."""
 
+    def inner_entry(self, name: str, task: asyncio.Task[Any] | None) -> Activity:
+        """The write of a control entry about this call. It is nested, so no later run is expected to ask for it."""
+        entry = Activity(name, "step", task)
+        entry.parents = (*self.parents, self)
+        return entry
+
     def run_ms(self) -> int | None:
         """The time since the step's function was last called."""
         return None if self.started_s is None else to_ms(min(max(steady_s() - self.started_s, 0), DELAY_S_MAX))
@@ -74,6 +80,18 @@ class RunningSteps(dict[Activity, int]):
         """The other running steps. A redrive does not take them for a reaction to a failure of this one."""
         names = (other.name for other in self.copy() if other is not step and other.kind != "cleanup")
         return list(islice(names, STEPS_MAX))
+
+    def add(self, step: Activity) -> None:
+        """The step counts as running until `end`."""
+        self[step] = 1
+
+    @contextmanager
+    def while_running(self, step: Activity) -> Iterator[None]:
+        self.add(step)
+        try:
+            yield
+        finally:
+            self.end(step)
 
     def retain(self, step: Activity) -> None:
         """The step counts as running until one more `end`."""

@@ -105,13 +105,16 @@ class DeliveryState:
         return cast(Result, (yield response))
 
     def _decide(self, requests: Flow[Result], response: Pending[Result]) -> Flow[None]:
-        outcome: list[Result | BaseException] = []  # an error must not stay in the frame that it refers to
         try:
-            outcome.append((yield from requests))
+            result = yield from requests
         except BaseException as error:
-            outcome.append(error)
+            self._respond(response, error)
+        else:
+            self._respond(response, result)
+
+    def _respond(self, response: Pending[Result], outcome: Result | BaseException) -> None:
         self.status = after(self.status, "response")
-        response.set(outcome.pop())
+        response.set(outcome)
         self._waiters.notify()
 
     def suspend(self) -> Suspended:

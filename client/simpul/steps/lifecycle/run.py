@@ -99,7 +99,7 @@ class Run:
                 for parent in activity.parents:
                     parent.has_nested = True
                 if kind in _STEP_KINDS:
-                    self.steps[activity] = 1
+                    self.steps.add(activity)
         except Misfit:
             raise
         except RunEnded:

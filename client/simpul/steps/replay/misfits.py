@@ -15,9 +15,9 @@ from simpul.queue.failure import UnknownArgument, UnknownTask
 from simpul.steps.lifecycle.activities import Activity
 from simpul.steps.lifecycle.refusals import postpones_any_job, reason_of, refusal_in
 from simpul.steps.lifecycle.run import Run
+from simpul.steps.storage.control_entries import InvalidResultEntry
 from simpul.transport.call import Flow
 
-_NAME_BYTES_BEFORE_SUFFIX = 480
 _DEPLOY_S = 3600
 """This long after a job was enqueued, all workers have the code that enqueued it. A misfit then counts as a mistake."""
 _DELAY_S_MIN, _DELAY_S_MAX = 1.0, 60.0
@@ -69,7 +69,7 @@ class Misfits:
 
     def on_replay_error(self, step: Activity, error: Exception) -> None:
         self.on_refusal(step, error)
-        if invalid_result_marker(step) not in self._earlier_steps:
+        if InvalidResultEntry(step.name).name not in self._earlier_steps:
             self.on_entry_error(step, error)
 
     # -- the task and its arguments
@@ -95,12 +95,3 @@ class Misfits:
         is_child = "parent-id" in headers and "dead-topic" not in headers
         is_unknown = isinstance(error, (UnknownTask, UnknownArgument))
         return not attempt.is_drained and (is_unknown or is_child or attempt.cleanup_of is not None)
-
-
-def invalid_result_marker(step: Activity) -> str:
-    """The name of an entry which records that the step's result did not fit in the run that stored it.
-
-    No deploy has caused that, and no rollback repairs it. So later runs get the same error as the first.
-    """
-    name = step.name.encode()[:_NAME_BYTES_BEFORE_SUFFIX].decode(errors="ignore")
-    return f"{name} (invalid result)"

@@ -2,34 +2,30 @@
 
 from __future__ import annotations
 
-import hashlib
 import re
 from collections.abc import Iterable
-
-import msgspec
 
 from simpul.api_types import STEPS_MAX, Step
 from simpul.common.arguments.require_list import require_list
 from simpul.common.exceptions.misfit_errors import as_misfit
 from simpul.queue.failure import Reject
 from simpul.steps.lifecycle.activities import WAIT_FOR_ANY, Activity
+from simpul.steps.replay.claims import Claims
 from simpul.steps.replay.misfits import Misfits
+from simpul.steps.storage.control_entries import NAME_BYTES_MAX
 from simpul.steps.storage.entries import kind_of
 from simpul.steps.storage.journal import Journal
 
-_NAME_BYTES_MAX = 512
 _SIGNALS_MAX = 100
 _CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
 
 
 class Names:
-    """Racing threads claim a name with `setdefault`, so that only one gets it."""
-
     def __init__(self, journal: Journal, misfits: Misfits) -> None:
         self._journal = journal
         self._misfits = misfits
-        self._used: dict[str, object] = {}
-        self._used_cleanups: dict[str, object] = {}
+        self._used = Claims()
+        self._used_cleanups = Claims()
         self._pending_waits: dict[str, tuple[str, list[str] | None]] = {}
         """The kind and signals of each wait that has not returned. A loop of races calls such a wait again."""
         self._repeated_sleep: str | None = None
@@ -44,7 +40,7 @@ class Names:
         if name not in self._used:
             self._require_fit(activity, stored)
         is_pending_wait = self._pending_waits.get(name) == (kind, activity.signals)
-        if not is_pending_wait and self._used.setdefault(name, claim := object()) is not claim:
+        if not is_pending_wait and not self._used.claim(name):
             problem = f"The step {name!r} is used twice in this job. {_advice_for_loop(activity)}"
             if kind == "sleep":
                 self._repeated_sleep = problem
@@ -55,14 +51,14 @@ class Names:
 
     def reserve_cleanup(self, name: str) -> None:
         """Cleanups have their own names, and do not count as steps."""
-        if self._used_cleanups.setdefault(name, claim := object()) is not claim:
+        if not self._used_cleanups.claim(name):
             raise ValueError(
                 f"The cleanup {name!r} is used twice in this job. In a loop, add the item's id to the name."
             )
 
     def release(self, step: Activity) -> None:
         """Frees the name of a step that was not stored, so that the job may try it again."""
-        del self._used[step.name]
+        self._used.release(step.name)
 
     def on_return(self, pause: Activity) -> None:
         self._pending_waits.pop(pause.name, None)
@@ -92,13 +88,6 @@ def signal_names(names: Iterable[str]) -> list[str]:
     return sorted(set(map(str.__str__, given)))  # the plain text of a subclass
 
 
-def name_of_wait(signals: list[str]) -> str:
-    """The default name of the step. All clients derive it in this way."""
-    listed = msgspec.json.encode(signals)
-    is_short = len(b"any:" + listed) <= _NAME_BYTES_MAX
-    return f"any:{listed.decode() if is_short else hashlib.sha256(listed).hexdigest()}"
-
-
 def _advice_for_loop(activity: Activity) -> str:
     if activity.kind not in ("wait", WAIT_FOR_ANY):
         return "In a loop, add the item's id to the name."
@@ -113,5 +102,5 @@ def require_name(name: object) -> None:
     """A node would refuse the name only after the step has run."""
     if not isinstance(name, str):
         raise TypeError(f"{name!r} is not the name of a step: pass a string first, as in job.step('charge', charge)")
-    if not 0 < len(name.encode()) <= _NAME_BYTES_MAX or _CONTROL.search(name):
-        raise ValueError(f"{name!r}: the name of a step has 1 to {_NAME_BYTES_MAX} bytes and no control characters")
+    if not 0 < len(name.encode()) <= NAME_BYTES_MAX or _CONTROL.search(name):
+        raise ValueError(f"{name!r}: the name of a step has 1 to {NAME_BYTES_MAX} bytes and no control characters")

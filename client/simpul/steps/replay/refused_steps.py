@@ -17,7 +17,7 @@ from simpul.error import SimpulError
 from simpul.queue.failure import Reject, encodable
 from simpul.steps.lifecycle.activities import Activity
 from simpul.steps.lifecycle.run import Run
-from simpul.steps.storage.failure_entries import entry_name
+from simpul.steps.storage.control_entries import RefusalEntry
 from simpul.steps.storage.journal import Journal
 from simpul.transport.call import Flow
 
@@ -53,17 +53,15 @@ class RefusedSteps:
 
     def _refusals_of(self, step: Activity) -> list[_StoredRefusal]:
         refusals: list[_StoredRefusal] = []
-        earlier = self._journal.earlier_steps
-        while earlier and (entry := earlier.get(entry_name(step.name, len(refusals) + 1, "refusal"))) and entry.nested:
+        while self._journal.earlier_steps:
+            entry = self._journal.earlier_steps.get(RefusalEntry(step.name, len(refusals) + 1).name)
+            if entry is None or not entry.nested:
+                break
             refusals.append(msgspec.json.decode(entry.result or b"", type=_StoredRefusal))
         return refusals
 
     def _store(self, step: Activity, refusal: _StoredRefusal) -> Flow[None]:
-        entry = Activity(entry_name(step.name, len(self._refusals_of(step)) + 1, "refusal"), "step", None)
-        entry.parents = (step,)  # a nested entry is not reported as an unused step
-        self._run.steps[entry] = 1
-        try:
-            with suppress(Reject, SimpulError):  # the job waits anyway, and its next run tries again
-                yield from self._journal.store(entry, lambda: Packed(msgspec.json.encode(refusal)))
-        finally:
-            self._run.steps.end(entry)
+        entry = step.inner_entry(RefusalEntry(step.name, len(self._refusals_of(step)) + 1).name, None)
+        # If this fails, the job waits anyway, and its next run tries again.
+        with self._run.steps.while_running(entry), suppress(Reject, SimpulError):
+            yield from self._journal.store(entry, lambda: Packed(msgspec.json.encode(refusal)))

@@ -9,13 +9,13 @@ from collections.abc import Collection, Iterable
 from itertools import count
 
 from simpul.queue.message import Attempt
+from simpul.steps.replay.claims import Claims
+from simpul.steps.storage.control_entries import NAME_BYTES_MAX, ReceiveEntry, parse_name
 from simpul.steps.storage.journal import Journal
 from simpul.tasks.signal_names import queue_name
 
-_NAME_BYTES_MAX = 512
 _FIRST = " #1"
 _NUMBERED = re.compile(r"(.+) #\d+")
-_NAME_OF_RECEIVE = re.compile(r".+ \(receive \d+\)")
 _log = logging.getLogger("simpul")
 
 
@@ -24,7 +24,7 @@ class SignalQueues:
 
     def __init__(self) -> None:
         self._calls = Counter[str]()
-        self._taken: dict[str, object] = {}
+        self._taken = Claims()
         self._awaited_directly: set[str] = set()
         self._former_names: dict[str, str] = {}
         """In journals of 0.11.0, a step for a member of a `(str, Enum)` is named after the member, not its value."""
@@ -37,15 +37,15 @@ class SignalQueues:
         """The step name and the signals of the next call. All clients derive them in this way."""
         if not isinstance(name, str):
             raise TypeError(f"{name!r} is not the name of a signal: pass a string, as in job.receive('item')")
-        if not 0 < len(name.encode()) <= _NAME_BYTES_MAX:
-            raise ValueError(f"{name!r}: the name of a signal has 1 to {_NAME_BYTES_MAX} bytes")
+        if not 0 < len(name.encode()) <= NAME_BYTES_MAX:
+            raise ValueError(f"{name!r}: the name of a signal has 1 to {NAME_BYTES_MAX} bytes")
         queue = queue_name(name)
         self._calls[queue] += 1
-        suffix = f" (receive {self._calls[queue]})"
+        step_name = ReceiveEntry(queue, self._calls[queue]).name
         if format(name) != name:
-            self._former_names[queue + suffix] = format(name) + suffix
+            self._former_names[step_name] = ReceiveEntry(format(name), self._calls[queue]).name
         signals = (f"{queue} #{number}" for number in count(1))
-        return queue + suffix, [next(filter(self._is_unread, signals))]
+        return step_name, [next(filter(self._is_unread, signals))]
 
     def former_name(self, step_name: str, journal: Journal) -> str | None:
         """The name of this call in the stored journal, if that has it under the member's name."""
@@ -54,11 +54,11 @@ class SignalQueues:
 
     def take(self, signal: str) -> bool:
         """Returns False if a concurrent call has taken it."""
-        return self._taken.setdefault(signal, claim := object()) is claim
+        return self._taken.claim(signal)
 
     def on_wait(self, name: str, signals: Iterable[str] | None) -> None:
         """Programs may number signals themselves, and need not read all of those."""
-        if not _is_receive(name):
+        if not isinstance(parse_name(name), ReceiveEntry):
             self._awaited_directly.update(signals or [name])
 
     def warn_of_unread(self, attempt: Attempt, journal: Journal, signals: Collection[str]) -> None:
@@ -81,7 +81,3 @@ class SignalQueues:
 
     def _is_unread(self, signal: str) -> bool:
         return signal not in self._taken
-
-
-def _is_receive(step_name: str) -> bool:
-    return _NAME_OF_RECEIVE.fullmatch(step_name) is not None

@@ -6,17 +6,13 @@ fill it in this way.
 
 from __future__ import annotations
 
-import hashlib
-import re
 from collections.abc import Iterable
 from contextlib import suppress
 
 import msgspec
 
 from simpul.api_types import Step
-
-_NAME_BYTES_BEFORE_SUFFIX = 480
-_SUFFIX = re.compile(r" \(failure \d+\)$")
+from simpul.steps.storage.control_entries import FailureEntry, parse_name
 
 
 class StoredFailure(msgspec.Struct, omit_defaults=True):
@@ -34,20 +30,15 @@ class StoredFailure(msgspec.Struct, omit_defaults=True):
     """The age of the run at the cancellation. No timer that has caused it is longer."""
 
 
-def entry_name(step: str, number: int, kind: str = "failure") -> str:
-    is_short = len(step.encode()) <= _NAME_BYTES_BEFORE_SUFFIX
-    return f"{step if is_short else hashlib.sha256(step.encode()).hexdigest()} ({kind} {number})"
-
-
-def is_entry_name(name: str) -> bool:
-    return _SUFFIX.search(name) is not None
+def entry_name(step: str, number: int) -> str:
+    return FailureEntry(step, number).name
 
 
 def failures_in(steps: Iterable[Step]) -> dict[str, StoredFailure]:
     """By the names of their entries."""
     failures = {}
     for step in steps:
-        if step.nested and step.result is not msgspec.UNSET and is_entry_name(step.name):
+        if step.nested and step.result is not msgspec.UNSET and isinstance(parse_name(step.name), FailureEntry):
             with suppress(msgspec.DecodeError):  # the program has given such a name to a step of its own
                 failures[step.name] = msgspec.json.decode(step.result, type=StoredFailure)
     return failures

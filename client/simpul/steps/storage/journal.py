@@ -15,8 +15,9 @@ from simpul.common.payload.values import Packed
 from simpul.queue import settling
 from simpul.steps.lifecycle.activities import Activity
 from simpul.steps.lifecycle.run import Run
+from simpul.steps.storage.control_entries import FailureEntry, parse_name
 from simpul.steps.storage.entries import is_open
-from simpul.steps.storage.failure_entries import StoredFailure, failures_in, in_order_of_events, is_entry_name
+from simpul.steps.storage.failure_entries import StoredFailure, failures_in, in_order_of_events
 from simpul.steps.storage.writer import FailureWriter, StepWriter
 from simpul.transport.call import Flow, Result, call
 
@@ -78,7 +79,7 @@ class Journal:
     @property
     def has_failures(self) -> bool:
         """Whether caught failures take up some of its room."""
-        return any(map(is_entry_name, self.positions.copy()))
+        return any(isinstance(parse_name(name), FailureEntry) for name in self.positions.copy())
 
     @property
     def unchanged_s(self) -> float:

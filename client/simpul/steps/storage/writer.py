@@ -28,6 +28,7 @@ from simpul.queue.settling import delivery_of
 from simpul.steps.effects import Pending, Start
 from simpul.steps.lifecycle.activities import Activity, RunningSteps
 from simpul.steps.lifecycle.run import Run
+from simpul.steps.storage.control_entries import ControlEntry
 from simpul.transport.call import Call, Flow, Result, call
 from simpul.transport.flow_driver import Sleep
 
@@ -69,7 +70,8 @@ class StepWriter:
         self._lock = threading.Lock()
         self._queue: deque[_Write | Flow[None]] = deque()
         self._is_flushing = False
-        self._batch_max = _BATCH_MAX
+        self._may_combine = True
+        """False once a node has refused a request with several steps."""
 
     def store(self, step: Activity, pack: Callable[[], Packed]) -> Flow[Step]:
         """The write continues if the caller is cancelled, and the step counts as running until it has ended."""
@@ -79,12 +81,11 @@ class StepWriter:
         yield from self._enqueue(step, write)
         return cast(Step, (yield write.stored))
 
-    def store_marker(self, step: Activity, name: str) -> Flow[None]:
-        """Stores an empty entry inside the step. An async step does not wait for that, so it returns in order."""
-        marker = Activity(name, "step", step.task)
-        marker.parents = (*step.parents, step)
-        self._run.steps[marker] = 0
-        yield from self._enqueue(marker, _Write(marker, None, msgspec.Raw(b"null"), msgspec.UNSET, Pending()))
+    def store_marker(self, step: Activity, entry: ControlEntry) -> Flow[None]:
+        """Stores an empty entry about the step. An async step does not wait for that, so it returns in order."""
+        marker = step.inner_entry(entry.name, step.task)
+        with self._run.steps.while_running(marker):
+            yield from self._enqueue(marker, _Write(marker, None, msgspec.Raw(b"null"), msgspec.UNSET, Pending()))
 
     def submit(self, step: Activity, requests: Flow[Result]) -> Flow[Result]:
         """Like `store`, for any other requests of a step."""
@@ -138,7 +139,7 @@ class StepWriter:
         batch, left_bytes = list[_Write](), STEP_BYTES_MAX
         with self._lock:
             self._is_flushing = bool(self._queue)
-            while self._queue and len(batch) < self._batch_max:
+            while self._queue and len(batch) < (_BATCH_MAX if self._may_combine else 1):
                 write = self._queue[0]
                 if batch and not (isinstance(write, _Write) and write.may_follow(batch[0], left_bytes)):
                     break
@@ -172,7 +173,7 @@ class StepWriter:
         except BaseException as error:
             if following and isinstance(error, SimpulError) and error.retry == "no":
                 # Single requests show which step has caused the refusal.
-                self._batch_max = 1
+                self._may_combine = False
                 self._queue.extendleft(reversed(batch))
                 return
             for write in batch:

@@ -16,7 +16,7 @@ _ITEM_BYTES = 40
 
 
 class _Entry(NamedTuple):
-    item: EmittedItem | None
+    items: tuple[EmittedItem, ...]
     size: int
 
 
@@ -37,9 +37,14 @@ class StreamBuffer:
     def has_full_batch(self) -> bool:
         return self._bytes >= _BATCH_BYTES
 
-    def add(self, item: EmittedItem | None) -> None:
-        """None adds no item, but causes a batch."""
-        entry = _Entry(item, _size_of(item) if item else 0)
+    def add(self, item: EmittedItem) -> None:
+        self._append(_Entry((item,), _size_of(item)))
+
+    def request_batch(self) -> None:
+        """Causes a request even without items, for which a flush waits as for an item."""
+        self._append(_Entry(items=(), size=0))
+
+    def _append(self, entry: _Entry) -> None:
         self._entries.append(entry)
         self._bytes += entry.size
         self.added_count += 1
@@ -54,8 +59,7 @@ class StreamBuffer:
         while self._entries and batch_bytes < _BATCH_BYTES:
             entry = self._entries.popleft()
             batch_bytes += entry.size
-            if entry.item is not None:
-                items.append(entry.item)
+            items += entry.items
         self._bytes -= batch_bytes
         return items
 

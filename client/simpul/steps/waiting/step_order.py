@@ -30,6 +30,14 @@ class _Outcome(NamedTuple):
     released: Pending[None]
 
 
+class _Returned(NamedTuple):
+    position: int
+    task: ref[asyncio.Task[Any]] | None
+
+
+_NOTHING_RETURNED = _Returned(-1, None)
+
+
 class StepOrder:
     """Each event loop has its own order. Threads have none, because no order of returning decides which of them
     continues first.
@@ -59,15 +67,16 @@ class LoopOrder:
         self._waiting: list[_Outcome] = []
         """A heap."""
         self._arrivals = count()
-        self._last: tuple[int, ref[asyncio.Task[Any]] | None] = -1, None
+        self._last = _NOTHING_RETURNED
         self._iterations = 0
         """How often the event loop has run since a step has returned."""
 
     def wait(self, position: int, task: asyncio.Task[object], replayed_kind: str | None) -> Flow[None]:
         """Waits until the earlier steps of other tasks have returned, and the program has seen that."""
         self._has_foreign_tasks |= not self._is_own(copy_context())
-        if self._last in ((position - 1, ref(task)), (position - 1, None)):
-            self._last, self._iterations = (position, ref(task)), 0
+        is_same_branch = self._last is _NOTHING_RETURNED or self._last.task == ref(task)
+        if is_same_branch and position == self._last.position + 1:
+            self._on_returned(position, ref(task))
             return
         if not self._waiting:
             task.get_loop().call_soon(self._release_next, task.get_loop())
@@ -81,6 +90,10 @@ class LoopOrder:
         while self._waiting or last != self._last:
             last = self._last
             yield Sleep(POLL_S) if self._is_delayed else LetOthersRun(0)
+
+    def _on_returned(self, position: int, task: ref[asyncio.Task[Any]]) -> None:
+        self._last = _Returned(position, task)
+        self._iterations = 0
 
     def _is_own(self, context: Context) -> bool:
         return self._has_foreign_tasks or ((job := context.get(current)) is not None and job._run is self._run)
@@ -102,7 +115,7 @@ class LoopOrder:
     def _release_next(self, loop: asyncio.AbstractEventLoop) -> None:
         """Runs in each iteration of the event loop while a step waits."""
         first = self._waiting[0]
-        is_next = first.position == self._last[0] + 1
+        is_next = first.position == self._last.position + 1
         if self._awaits_locks(first, is_next=is_next):
             self._is_delayed, self._iterations = True, 0
             loop.call_later(POLL_S, self._release_next, loop)
@@ -111,7 +124,7 @@ class LoopOrder:
         self._iterations += 1
         if not self.loading and ((is_next and self._is_job_idle(loop)) or self._iterations > LOOP_ITERATIONS):
             heapq.heappop(self._waiting)
-            self._last, self._iterations = (first.position, first.task), 0
+            self._on_returned(first.position, first.task)
             first.released.set(None)
         if self._waiting:
             loop.call_soon(self._release_next, loop)
