@@ -61,7 +61,7 @@ test("a long backoff suspends the job, and a signal for another branch does not 
 });
 
 test("a long backoff ends in the same run while a step beside it is running", async (t) => {
-  shorten(t, "steps/steps", "SHORT_BACKOFFS_MS", 0);
+  shorten(t, "steps/calls/step-runner", "SHORT_BACKOFFS_MS", 0);
   const [shipped, ship] = [gate(), failingOnce(1)];
   const { job } = await durable(t, async ({ retrying, step }) => {
     void retrying({ backoffMs: 20 }).step("ship", ship).then(shipped.open);

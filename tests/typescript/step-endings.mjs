@@ -60,7 +60,7 @@ for (const [name, makeLimiter] of Object.entries(LIMITERS)) {
       Promise.all([job.retrying({ backoffMs: 1 }).step("mail", failsOnce()), ship()]),
   })) {
     test(`a backoff in ${name}, ${title}, shows in no catch and loses no place`, async (t) => {
-      shorten(t, "steps/steps", "SHORT_BACKOFFS_MS", 0);
+      shorten(t, "steps/calls/step-runner", "SHORT_BACKOFFS_MS", 0);
       const [limit, work] = [makeLimiter(), failsOnce()];
       const { job, events } = await durable(t, (job) =>
         program(job, async () => {

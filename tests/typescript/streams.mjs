@@ -416,7 +416,7 @@ for (const [title, response, warning, hasGap] of [
 
 test("a batch without a response delays only the first step, and each step stores a gap", async (t) => {
   shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
-  shorten(t, "steps/lifecycle/run", "FLUSH_WAIT_MS", 2);
+  shorten(t, "steps/streams/stream-flusher", "FLUSH_WAIT_MS", 2);
   const responded = gate();
   const handle = async ({ step, emit, retrying }) => {
     await step("a", () => emit(1));
@@ -434,7 +434,7 @@ test("a batch without a response delays only the first step, and each step store
 /** Only the node's response, the time limit, an interruption or a stop ends a flush. */
 function withPatientFlush(t) {
   shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 0);
-  shorten(t, "steps/lifecycle/run", "FLUSH_WAIT_MS", 10 * HANG_MS);
+  shorten(t, "steps/streams/stream-flusher", "FLUSH_WAIT_MS", 10 * HANG_MS);
 }
 
 /** A response that comes at the end of the test. Without any, the client's retries would keep the process alive. */

@@ -34,7 +34,7 @@ export async function withTimeout(
       timer = after(timeoutMs, () => {
         const error = new Error(`The attempt did not end within its timeout of ${timeoutMs} ms.`);
         error.name = "TimeoutError";
-        run.onAttemptTimedOut(attempt, error);
+        run.scopes.onAttemptTimedOut(attempt, error);
         reject(error);
         controller.abort(error);
       });

@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 
 import type { Schemas } from "../../common/api";
-import { JobFailed, Reject } from "../../common/errors";
+import { JobFailed } from "../../common/errors";
 import { toJson } from "../../common/json";
 import { stringifyJson } from "../../common/large-integers";
 import type { Logger } from "../../common/log";
@@ -11,15 +11,13 @@ import { type EncodingContext, prepareMessage } from "../../queue/outgoing";
 import { childOf } from "../../queue/publish-span";
 import { checkCall, type TaskCall } from "../../tasks/task-call";
 import { isTransformedJob, type Transformer, unwrap } from "../../tasks/transformer";
+import { MissingCalls } from "../replay/misfits";
 import type { Journal, Step } from "../storage/journal";
-import type { RunOwner } from "../lifecycle/run";
+import type { RunOwner } from "../lifecycle/run-owner";
 
 const CHILDREN_MAX = 10_000;
 const BATCH_MAX = 1_000;
 const BATCH_BYTES_MAX = 512 * 1024;
-
-/** An earlier run has enqueued some of its children, and this one does not have the calls for the rest. */
-export class MissingCalls extends Reject {}
 
 export class Children {
   private readonly log: Logger;

@@ -4,7 +4,7 @@
  * would undo work waits for a worker whose code fits.
  */
 
-import { asSimpulError } from "../../common/errors";
+import { asSimpulError, Reject } from "../../common/errors";
 import type { Logger } from "../../common/log";
 import type { Scope } from "../../common/scope";
 import type { Journal } from "../storage/journal";
@@ -14,6 +14,9 @@ export const MISFIT_DELAY_MS = 10_000;
 /** A deploy may have added a task. After this time, its name counts as a mistake. */
 const UNKNOWN_TASK_WAIT_MS = 3_600_000;
 const WOULD_UNDO = "Its failure would undo work";
+
+/** An earlier run has enqueued some of its children, and this one does not have the calls for the rest. */
+export class MissingCalls extends Reject {}
 
 export class Misfits {
   constructor(

@@ -3,15 +3,11 @@
  * Each is stored before a call that may react to it, and has a name of its own, so the job may call the step again.
  */
 
-import { createHash } from "node:crypto";
-
 import type { Scope } from "../../common/scope";
 import type { ErrorCopy } from "../failures/error-copies";
+import { controlName, readControlEntry } from "./control-entries";
 import type { Journal, StoredStep } from "./journal";
 import type { Overtaking } from "./step-notes";
-
-/** A longer name leaves no room for the suffix, so its hash stands in its place. All clients derive it in this way. */
-const STEP_NAME_BYTES_MAX = 480;
 
 export interface Endings {
   failure: {
@@ -60,16 +56,14 @@ export class EndingEntries {
 
   /** The name of the entry for the step's current call, or of that with this number. */
   nameOf(kind: keyof Endings, step: string, number = (this.failureCounts.get(step) ?? 0) + 1): string {
-    const fits = Buffer.byteLength(step) <= STEP_NAME_BYTES_MAX;
-    const stem = fits ? step : createHash("sha256").update(step).digest("hex");
-    return `${stem} (${kind} ${number})`;
+    return controlName({ kind, step, number });
   }
 
   /** The entry that an earlier run has stored for the step's current call. */
   earlier<Kind extends keyof Endings>(kind: Kind, step: string): Entry<Kind> | undefined {
     if (!this.journal.hasNestedSteps) return undefined;
     const entry = this.journal.earlierStep(this.nameOf(kind, step));
-    return entry?.nested ? (entry as Entry<Kind>) : undefined;
+    return entry && readControlEntry(entry)?.kind === kind ? (entry as Entry<Kind>) : undefined;
   }
 
   /** Whether any run has begun to store the entry for the step's current call. */

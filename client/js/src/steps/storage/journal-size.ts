@@ -3,7 +3,7 @@
 import type { Schemas } from "../../common/api";
 import { stringifyJson } from "../../common/large-integers";
 import type { Logger } from "../../common/log";
-import type { RunOwner } from "../lifecycle/run";
+import type { RunOwner } from "../lifecycle/run-owner";
 
 const JOURNAL_BYTES_MAX = 1024 * 1024;
 /** What an entry takes besides its name and value, roughly. */

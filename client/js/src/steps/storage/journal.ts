@@ -12,7 +12,8 @@ import { encodeResult } from "../../tasks/transformer";
 import { Backlog } from "../waiting/backlog";
 import { FailureWriter } from "./failure-writer";
 import { JournalSize } from "./journal-size";
-import type { Run, RunOwner } from "../lifecycle/run";
+import type { Run } from "../lifecycle/run";
+import type { RunOwner } from "../lifecycle/run-owner";
 import { StepNotes } from "./step-notes";
 
 export type Step = Schemas["Step"];

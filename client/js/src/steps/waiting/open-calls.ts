@@ -48,7 +48,7 @@ export class OpenCalls {
       const isNext = () => this.isSender(pause);
       const isOver = () => this.outcomes.has(pause);
       const untilIdle = async () => {
-        while ((await this.run.waitUntilIdle(scope, isNext, isOver, dueAt)) && !isNext());
+        while ((await this.run.scopes.waitUntilIdle(scope, isNext, isOver, dueAt)) && !isNext());
       };
       while (!isOver() && !this.run.suspension) {
         const unblock = scope.block();
@@ -99,7 +99,7 @@ export class OpenCalls {
     const unblock = scope.block();
     do {
       await scope.changed.until(isOver);
-      await this.run.whileBusy(endsAt(), isNeedless);
+      await this.run.scopes.whileBusy(endsAt(), isNeedless);
     } while (!isOver());
     unblock();
   }

@@ -61,9 +61,9 @@ export class StepGate {
       await run.order.untilEmpty();
       await nextIteration(); // the error of a step that has failed may end the function
       if (this.mustContinue(step)) return;
-      const running = run.runningSteps().filter((other) => !this.waiting.has(other));
+      const running = run.scopes.runningSteps().filter((other) => !this.waiting.has(other));
       if (running.length === 0) {
-        if (this.hasAdvanced && !LockCalls.isAnyHeldIn(step)) run.suspend({ postponeMs: 1 });
+        if (this.hasAdvanced && !LockCalls.isAnyHeldIn(step)) run.requeue();
         return;
       }
       if (now() >= endsAt) this.giveUpOn(running);

@@ -19,7 +19,7 @@ export class Suspender {
   async suspend(first: Pause, pauses: Pause[], prefer: string | undefined): Promise<Step | undefined> {
     await this.run.lostRaces?.storeSuspicions();
     if (this.needsNewRun(pauses)) {
-      this.run.suspend({ postponeMs: 1 });
+      this.run.requeue();
       return undefined;
     }
     const calls = pauses.filter(isSleepOrWait);
@@ -46,7 +46,7 @@ export class Suspender {
   }
 
   private warnOfUnacquiredLock(): void {
-    const { unacquiredLock } = this.run;
+    const { unacquiredLock } = this.run.scopes;
     if (unacquiredLock === undefined) return;
     this.warn(
       "unacquired lock",
@@ -67,7 +67,7 @@ export class Suspender {
   }
 
   private warnOfAbandonedStep(): void {
-    const { abandonedStep } = this.run;
+    const { abandonedStep } = this.run.scopes;
     if (abandonedStep === undefined) return;
     this.warn(
       "abandoned step",

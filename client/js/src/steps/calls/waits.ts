@@ -1,0 +1,125 @@
+/** The sleeps of a job, and its waits for signals. */
+
+import { createHash } from "node:crypto";
+
+import { asSimpulError, SimpulError } from "../../common/errors";
+import { checkOptionsWithTimeout } from "../../common/options";
+import type { ReceivedSignal } from "../../tasks/message";
+import { unwrap } from "../../tasks/transformer";
+import { checkName, NAME_BYTES_MAX } from "../replay/names";
+import { SignalQueues } from "../signals/signal-queues";
+import type { Steps } from "../steps";
+import type { OpenCall, Step } from "../storage/journal";
+
+const SIGNALS_MAX = 100;
+
+export class Waits {
+  private readonly signalQueues = new SignalQueues();
+  /** The waits that have not returned, by name and signals. A loop of races calls such a wait again. */
+  private readonly pendingWaits = new Map<string, Promise<Step>>();
+
+  constructor(private readonly steps: Steps) {}
+
+  async sleep(name: string, ms: number): Promise<void> {
+    await this.pause({ name, kind: "sleep", duration_ms: durationMs(ms) });
+  }
+
+  async waitFor<Signal>(name: string, options: { timeoutMs?: number } = {}): Promise<Signal> {
+    checkOptionsWithTimeout(options, ["timeoutMs"]);
+    return (await this.awaitSignal(name, undefined, options.timeoutMs)).data as Signal;
+  }
+
+  async waitForAny(names: readonly string[], options: { timeoutMs?: number; name?: string } = {}) {
+    checkOptionsWithTimeout(options, ["timeoutMs", "name"]);
+    const signals = distinctSignals(names);
+    return await this.awaitSignal(options.name ?? nameOfWait(signals), signals, options.timeoutMs);
+  }
+
+  async receive<Signal>(name: string, options: { timeoutMs?: number } = {}): Promise<Signal> {
+    checkOptionsWithTimeout(options, ["timeoutMs"]);
+    const enclosing = this.steps.run.callerScope.path.find(({ kind }) => kind === "step");
+    if (enclosing) {
+      throw new Error(
+        `The job receives "${name}" inside its step "${enclosing.name}". A replay skips that step, so the signal ` +
+          "would be received twice. Receive it before the step.",
+      );
+    }
+    for (;;) {
+      const { step, signal } = this.signalQueues.nextWait(name);
+      const received = await this.awaitSignal(step, [signal], options.timeoutMs);
+      if (this.signalQueues.take(received.name)) return received.data as Signal;
+    }
+  }
+
+  /** For a job that has returned. Only one that receives signals pays a request for those of its last run. */
+  async warnOfUnreadSignals(): Promise<void> {
+    const { journal, log, pitfalls, run } = this.steps;
+    let { signalNames } = journal;
+    try {
+      if (this.signalQueues.isUsed) signalNames = await journal.readSignalNames();
+    } catch (error) {
+      pitfalls.onSignalCheckFailed(asSimpulError(error));
+    }
+    this.signalQueues.warnOfUnread(log, run.owner.label, journal, signalNames);
+  }
+
+  private async awaitSignal(
+    name: string,
+    signals: string[] | undefined,
+    timeoutMs = Infinity,
+  ): Promise<ReceivedSignal> {
+    const duration_ms = timeoutMs === Infinity ? undefined : durationMs(timeoutMs);
+    this.signalQueues.onWait(name, signals);
+    const { state, signal = name } = await this.joinWait({ name, kind: "wait", signals, duration_ms });
+    if (state === "received") {
+      return this.steps.readOrMisfit(() => ({ name: signal, data: this.readSignal(signal) }));
+    }
+    const expected = (signals ?? [name]).map((signal) => `"${signal}"`).join(" or ");
+    throw new SimpulError("signal_timeout", `The job received no signal ${expected} before its timeout.`, "");
+  }
+
+  private joinWait(wait: OpenCall): Promise<Step> {
+    const key = JSON.stringify([wait.name, wait.signals]);
+    const pending = this.pendingWaits.get(key);
+    if (pending) return pending.finally(this.steps.run.callerScope.block());
+    const started = this.pause(wait).finally(() => this.pendingWaits.delete(key));
+    this.pendingWaits.set(key, started);
+    return started;
+  }
+
+  private pause(pause: OpenCall): Promise<Step> {
+    return this.steps.openStep(pause.signals ? "wait for any" : pause.kind, pause.name, async (scope) => {
+      return (await this.steps.openCalls.awaitOutcome(scope, pause))!;
+    });
+  }
+
+  /** A plain job has a wrapped signal if a plain producer has coalesced into it since that signal was sent. */
+  private readSignal(name: string): unknown {
+    const stored = this.steps.journal.signalData(name);
+    const { topic } = this.steps.run.owner.message;
+    const transformer = this.steps.run.settings.transformers.get(topic);
+    return transformer ? unwrap(transformer, stored, topic) : this.steps.unwrap(stored);
+  }
+}
+
+/** In the order of their code points, as in Python. */
+function distinctSignals(names: readonly string[]): string[] {
+  const signals = typeof names === "object" && names !== null && Symbol.iterator in names ? [...new Set(names)] : [];
+  if (signals.length === 0 || signals.length > SIGNALS_MAX) {
+    throw new TypeError(`waitForAny takes a list of 1 to ${SIGNALS_MAX} names: waitForAny(["approved", "rejected"])`);
+  }
+  signals.forEach((signal) => checkName(signal, "signal"));
+  return signals.sort((left, right) => Buffer.compare(Buffer.from(left), Buffer.from(right)));
+}
+
+function nameOfWait(signals: string[]): string {
+  const json = JSON.stringify(signals);
+  const fits = Buffer.byteLength(`any:${json}`) <= NAME_BYTES_MAX;
+  return `any:${fits ? json : createHash("sha256").update(json).digest("hex")}`;
+}
+
+/** A time that has passed counts as 0, so that a job may sleep until a moment that it computes. */
+function durationMs(ms: number): number {
+  if (!Number.isFinite(ms)) throw new TypeError(`${String(ms)} is not a finite number of milliseconds`);
+  return Math.max(Math.ceil(ms), 0);
+}
