@@ -17,12 +17,11 @@ continues there. Every call can be repeated, and a check that fails is due again
 import msgspec
 
 from simpul_server.queue.jobs.wind_down import WIND_DOWN_FIELD, AwaitedJob, Group, wind_down_of
-from simpul_server.queue.steps.child_batch import SCHEDULE_CHECK, parent_name
+from simpul_server.queue.steps.child_batch import SCHEDULE_CHECK, STOP_CHILDREN, parent_name
 from simpul_server.queue.steps.saga_waits import JobAddress, SagaWaits, address_in
 from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_call import Script
 
-STOP_CHILDREN = Script("queue.stop_children")
 ADVANCE_WIND_DOWN = Script("queue.advance_wind_down")
 _PAGES_PER_CHECK_MAX = 10
 """The other topics of the partition wait meanwhile."""

@@ -1,4 +1,5 @@
 -- Stops one child job during a wind-down, after its parent has ended or was restarted or rerun (see queue/lib/jobs/wind_down).
+-- The children of a step that the parent cancels are stopped in the same way.
 local Ending = require("queue.lib.delivery.ending")
 local Redrive = require("queue.lib.jobs.redrive")
 local WindDown = require("queue.lib.jobs.wind_down")

@@ -10,6 +10,7 @@
 --   count: total number of children
 --   offset: the number of children before this page
 --   never_waits?: 1 = the parent's saga_wait is never, so a child need not settle
+--   skips_running?: 1 = read the first page even while children are pending
 -- Replies:
 --   OK published outcomes[state:text result:bytes reason:bytes error:bytes]: published is the number of children published so
 --     far. Each state is unfinished, vanished, or the state in which the child ended
@@ -79,7 +80,7 @@ end
 
 local function collect_page()
   local reply = { OK, batch.positions }
-  local is_readable = offset > 0 or batch.pending == 0 and batch.positions >= count
+  local is_readable = offset > 0 or ARGV.skips_running == "1" or batch.pending == 0 and batch.positions >= count
   for index = offset, math.min(offset + Limits.jobs_at_once_max, count) - 1 do
     if not (is_readable and ReadBudget.has_room(queue)) then
       break

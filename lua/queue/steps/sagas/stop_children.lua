@@ -1,4 +1,4 @@
---- queue.stop_children: cancel a page of a job's children during its wind-down, and check whether they have settled.
+--- queue.stop_children: cancel a page of a job's children, and check whether they have settled.
 -- Promises: a missing child counts as ended, and cannot be published afterwards. Children are handled from last to first,
 --   because cancelling an earlier child would start the next one with the same ordering key. A child that is marked as undone
 --   passes the mark to its own children before it settles. After a rerun or the cancellation of a dead parent, no child is
@@ -24,7 +24,7 @@
 
 -- A wind-down cancels and awaits the children of a job that has ended, before that job's cleanups run
 -- (see queue/lib/jobs/wind_down). The partition owner calls this script in the children's queue, and stores the result with
--- queue.advance_wind_down in the parent's queue.
+-- queue.advance_wind_down in the parent's queue. A node also calls it when a running job cancels a step with children.
 --
 -- A child has settled when it has ended, its own wind-down is over, and no cleanup that its parent awaits is active. A child's id
 -- is made of the stem, a prefix that all children of the step share, and the child's index. The read budget limits the bytes that
