@@ -176,8 +176,8 @@ CHILDREN_CHECK_MS_MAX = 60 * 60 * 1000
 """A parent and its children check on each other after a quarter of the time that it has waited, within these limits."""
 SAGA_WAIT_CHECK_MS = 60_000
 """How often a parent's wait for the cleanups of a child is checked."""
-DEADLOCK_SUSPECTED_MS = 60_000
-"""How long a job must be blocked by an ordering key or a full topic before a deadlock is suspected."""
+LONG_WAIT_MS = 60_000
+"""How long a saga waits for a cleanup, or a child for the ordering key of a waiting parent, before that is reported."""
 REPORTS_PER_READ = 5
 """How many nodes' reports of message rates one script call reads."""
 TRACEBACK_CHARS_MAX = 8_000

@@ -208,8 +208,6 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
         "queue.advance_wind_down", "topic", id="m1", revision=1, claimed_until=1, progress=b"\x80"
     ),
     "queue.find_blocked_child": lambda run: run.call("queue.find_blocked_child", "topic", stem="c", offset=0),
-    "queue.check_cleanup_wait": lambda run: run.call("queue.check_cleanup_wait", "topic", id="m1"),
-    "queue.find_blocked_job": lambda run: run.call("queue.find_blocked_job", "topic", id="m1", from_ms=0, to_ms=1),
     "queue.find_key_holder": lambda run: run.call("queue.find_key_holder", "topic", id="m1"),
     "queue.find_parent": lambda run: run.call("queue.find_parent", "topic", id="m1"),
     "queue.stop_awaiting_cleanup": lambda run: run.call("queue.stop_awaiting_cleanup", "topic", id="m1"),

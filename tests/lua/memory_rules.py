@@ -44,7 +44,6 @@ ESSENTIAL = {
     *("queue.sweep_reserving", "queue.limit_deliveries", "cache.evict"),
     *("queue.check_parent", "queue.collect_children", "queue.release_children", "queue.schedule_check"),
     "queue.advance_wind_down",
-    "queue.check_cleanup_wait",
     "queue.check_child_wait",
     "queue.stop_awaiting_child",
     "queue.stop_awaiting_cleanup",

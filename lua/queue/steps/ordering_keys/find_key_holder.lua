@@ -4,8 +4,7 @@
 -- ARGV:
 --   id: id of the message
 -- Replies:
---   OK holder?:text slots? published_ms?: holder is the id of that job, if there is one. slots counts the used slots of the
---     ordering key. published_ms is when the waiting message was published
+--   OK holder?:text slots?: holder is the id of that job, if there is one. slots counts the used slots of the ordering key
 -- Complexity: O(1)
 -- Retry: read-only
 
@@ -20,4 +19,4 @@ if not holder then
   return { OK }
 end
 local slots = tonumber(redis.call("HGET", KEYS.keys_in_flight, key) or 0)
-return { OK, holder, slots, Record.published_ms(redis.call("HGET", KEYS.messages, ARGV.id)) }
+return { OK, holder, slots }

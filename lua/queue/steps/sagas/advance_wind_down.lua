@@ -9,7 +9,8 @@
 --   progress: new value of the wind-down's field `progress`, packed
 -- Replies:
 --   OK waiter?:text is_overdue?: if the wind-down has ended, waiter is the parent job whose wind-down should be checked now.
---     is_overdue = 1 the first time that the wind-down is still awaiting a job after a minute
+--     is_overdue = 1 if the wind-down has lasted a minute, and the job that it awaits has not been reported yet. That happens at
+--     most once a minute
 -- Complexity: O(s log m) with s steps that have children, at most 1000, and m messages of the topic
 -- Retry: always safe
 
@@ -25,6 +26,7 @@
 -- The children may be in other partitions. So the partition owner, the node that runs the background tasks, checks them with
 -- queue.stop_children in their queues, and then calls this script in the parent's queue with what it has found.
 local Memory = require("lib.memory")
+local Limits = require("limits")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Batches = require("queue.lib.jobs.batches")
 local Chain = require("queue.lib.jobs.chain")
@@ -89,8 +91,11 @@ local function end_wind_down()
 end
 
 if progress.settled < total then
-  local is_overdue = progress.awaited and not wind_down.is_reported and now_ms - wind_down.since_ms >= WindDown.saga_wait_warning_ms
-  wind_down.is_reported = wind_down.is_reported or is_overdue or nil
+  local reported = wind_down.reported or { at_ms = wind_down.since_ms }
+  local is_overdue = progress.awaited and progress.awaited.id ~= reported.id and now_ms - reported.at_ms >= Limits.long_wait_ms
+  if is_overdue then
+    wind_down.reported = { id = progress.awaited.id, at_ms = now_ms }
+  end
   check_again()
   return { OK, "", is_overdue and 1 or 0 }
 end

@@ -3,15 +3,14 @@
 -- KEYS: fence queue
 -- ARGV:
 --   id: id of the cleanup
---   not_before_ms=0: a call before this time changes nothing
 -- Replies:
 --   OK has_stopped?: 1 if this call has ended the wait
 -- Complexity: O(log m) with m messages of the topic
 -- Retry: always safe
 
--- Called to break a proven or suspected deadlock, in which the cleanup itself waits for the parent (see
--- queue.check_cleanup_wait). A cleanup is a message that a job stores with queue.on_failure, and that is released into the queue
--- if the job fails. The cleanup is not cancelled.
+-- Called to break a deadlock in which the cleanup itself waits for the parent (see
+-- simpul_server/queue/steps/cleanup_deadlocks.py). A cleanup is a message that a job stores with queue.on_failure, and that is
+-- released into the queue if the job fails. The cleanup is not cancelled.
 local Memory = require("lib.memory")
 local Batches = require("queue.lib.jobs.batches")
 local JobRecord = require("queue.lib.storage.job_record")
@@ -22,7 +21,7 @@ if refusal then
   return refusal
 end
 local job = JobRecord.read(queue.messages, ARGV.id)
-if job.is_awaited and job.cleanup_of and queue.now_ms >= tonumber(ARGV.not_before_ms) then
+if job.is_awaited and job.cleanup_of then
   Memory.ignore_maxmemory(queue.messages)
   JobRecord.mark_not_awaited(queue.messages, ARGV.id, job)
   Batches.count_if_settled(queue, job.cleanup_of)

@@ -65,7 +65,6 @@ OF_CHILDREN = {
     "queue.stop_children",
     "queue.undo_children",
     "queue.advance_wind_down",
-    "queue.check_cleanup_wait",
     "queue.check_child_wait",
     "queue.stop_awaiting_child",
     "queue.stop_awaiting_cleanup",

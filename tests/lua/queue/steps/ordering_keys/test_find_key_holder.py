@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.queue.steps.parent import MINUTE_MS, Parent
+from tests.lua.queue.steps.parent import Parent
 from tests.lua.queue.steps.sagas.cleanup_waits import is_waiting, start_cleanup
 
 
@@ -28,22 +28,6 @@ async def test_wind_down_ends_when_a_cleanup_awaits_a_job_that_needs_its_key(job
     await await_note(release)
     await job.advance(1_000)
     assert await job.drain() == ["refund", "note"]
-
-
-@pytest.mark.parametrize("holder_is_parent", [False, True])
-async def test_parent_goes_on_after_a_minute_only_if_another_parent_holds_the_key(
-    job: Parent, holder_is_parent: bool
-) -> None:
-    release = await start_cleanup(job)
-    for job_id in ("holder", "note"):
-        await job.ask("/queue/publish", topic="t", id=job_id, data=0, key="b")
-    if holder_is_parent:
-        await (await job.take("t")).children(1)
-    await await_note(release)
-    assert await is_waiting(job)
-    await job.advance(MINUTE_MS)
-    await await_note(release)
-    assert await is_waiting(job) != holder_is_parent
 
 
 @pytest.mark.parametrize("field", ["waiter_topic", "waiter_id"])

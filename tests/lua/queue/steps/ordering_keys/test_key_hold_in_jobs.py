@@ -124,14 +124,6 @@ async def test_grandchild_with_the_key_of_its_waiting_grandparent_runs(job: Pare
     assert await ids_in(job, "ready") == [grandchild]
 
 
-async def test_job_behind_a_running_parent_is_no_suspected_deadlock(job: Parent) -> None:
-    await set_key_hold(job)
-    await wait(await start_cleanup(job), "wait")
-    await enqueue_note(job)
-    await job.advance(2 * MINUTE_MS)
-    assert await is_waiting(job)
-
-
 async def test_raised_key_concurrency_does_not_start_the_follow_up_of_a_pending_batch(job: Parent) -> None:
     members = [{"data": name, "key": "k"} for name in "abc"]
     await job.ask("/queue/batch", topic="t", messages=members, then={"data": "then", "key": "k"})

@@ -5,7 +5,6 @@ import pytest
 from tests.lua.queue.steps.parent import HOUR_MS, MINUTE_MS, Parent
 from tests.lua.queue.steps.sagas.cleanup_waits import (
     enqueue_note,
-    fail_child,
     is_waiting,
     set_saga_wait,
     start_cleanup,
@@ -70,29 +69,26 @@ async def test_restart_supersedes_a_cleanup_that_died_after_its_parent_went_on(j
     assert await job.skipped("c") == ["job_restarted"]
 
 
-@pytest.mark.parametrize(("topic", "keeps_waiting"), [("t", True), ("other", True), ("c", False)])
-async def test_always_on_any_ancestor_keeps_the_wait_when_a_new_job_needs_the_key(
-    job: Parent, topic: str, keeps_waiting: bool, caplog: pytest.LogCaptureFixture
+@pytest.mark.parametrize("saga_wait", [None, "always"])
+@pytest.mark.parametrize("kind", ["in flight", "wait", "sleep", "children", "uncounted retry"])
+async def test_unrelated_job_with_the_parents_key_does_not_let_its_refund_overtake_a_cleanup(
+    job: Parent, saga_wait: str | None, kind: str
 ) -> None:
-    await set_saga_wait(job, "always", topic)
-    await job.start(key="k")
-    await job.children(1, topic="other")
-    parent = await job.take("other")
-    await fail_child(parent)
-    await job.take("c")
+    await set_saga_wait(job, saga_wait)
+    cleanup = await start_cleanup(job)
+    await job.send("bury")
     await enqueue_note(job)
-    await job.advance(2 * MINUTE_MS)
-    assert await is_waiting(parent) == keeps_waiting
-    assert ("Set saga_wait of 'other' to 'always' if the cleanup" in caplog.text) != keeps_waiting
-    assert bool(caplog.messages) != keeps_waiting
+    await wait(cleanup, kind)
+    for _ in range(3):
+        await job.advance(MINUTE_MS)
+    assert await job.drain() == []
 
 
 @pytest.mark.parametrize("call", ["child", "result"])
 @pytest.mark.parametrize(("key", "is_proven"), [("k", True), ("b", False)])
-async def test_always_ends_only_a_proven_deadlock(
+async def test_only_a_proven_deadlock_ends_the_wait(
     job: Parent, call: str, key: str, is_proven: bool, caplog: pytest.LogCaptureFixture
 ) -> None:
-    await set_saga_wait(job, "always")
     cleanup = await start_cleanup(job)
     await job.ask("/queue/publish", topic="t", id="holder", data=0, key="b")
     await (await job.take("t")).children(1)
@@ -107,8 +103,8 @@ async def test_always_ends_only_a_proven_deadlock(
     assert caplog.text.count(f"the job 'j' of 't' no longer waits for the cleanup '{cleanup.id}' of 'c'") == is_proven
 
 
-async def test_always_lets_the_children_of_a_cleanup_into_the_full_topic_of_its_ancestor(job: Parent) -> None:
-    await job.ask("/queue/settings", topic="t", max_length=1, saga_wait="always")
+async def test_children_of_a_cleanup_borrow_a_place_in_the_full_topic_of_its_ancestor(job: Parent) -> None:
+    await job.ask("/queue/settings", topic="t", max_length=1)
     cleanup = await start_cleanup(job)
     for index in range(2):
         await cleanup.children(2, topic="t")

@@ -1,4 +1,4 @@
-"""A parent does not wait for a cleanup whose own children need the parent's ordering key or its place in the topic."""
+"""A parent does not wait for a cleanup whose own children need the parent's ordering key."""
 
 import pytest
 
@@ -26,7 +26,7 @@ async def test_wind_down_ends_when_the_child_of_a_cleanup_needs_its_key(job: Par
 
 
 @pytest.mark.parametrize("levels_below", [0, 1])
-async def test_parent_waits_a_minute_when_another_parent_holds_the_key(job: Parent, levels_below: int) -> None:
+async def test_parent_keeps_waiting_when_another_parent_holds_the_key(job: Parent, levels_below: int) -> None:
     caller = await start_cleanup(job, levels_below)
     await job.ask("/queue/publish", topic="t", id="holder", data=0, key="b")
     await (await job.take("t")).children(1)
@@ -34,7 +34,7 @@ async def test_parent_waits_a_minute_when_another_parent_holds_the_key(job: Pare
     assert await is_waiting(job)
     await job.advance(MINUTE_MS)
     assert (await caller.children(1, topic="t"))["blocked"]["holder"] == "holder"
-    assert not await is_waiting(job)
+    assert await is_waiting(job)
 
 
 async def test_parent_keeps_waiting_while_another_slot_of_its_key_may_become_free(job: Parent) -> None:
@@ -42,17 +42,3 @@ async def test_parent_keeps_waiting_while_another_slot_of_its_key_may_become_fre
     release = await start_cleanup(job)
     await release.children(2, topic="t", each={"key": "k"})
     assert await is_waiting(job)
-
-
-@pytest.mark.parametrize(("topic", "keeps_waiting"), [("t", False), ("other", True)])
-async def test_parent_goes_on_after_a_minute_only_if_its_own_topic_has_no_room_for_the_child_of_a_cleanup(
-    job: Parent, topic: str, keeps_waiting: bool
-) -> None:
-    release = await start_cleanup(job)
-    await job.ask("/queue/publish", topic="other", data=0)
-    await job.ask("/queue/settings", topic=topic, max_length=1)
-    for _ in range(3):
-        assert await is_waiting(job)
-        assert (await release.children(1, topic=topic))["refused"] == "topic_full"
-        await job.advance(MINUTE_MS // 2)
-    assert await is_waiting(job) == keeps_waiting
