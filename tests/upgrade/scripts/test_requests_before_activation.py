@@ -19,11 +19,14 @@ pytestmark = pytest.mark.slow
 NEW_SCRIPTS: set[str] = set()
 """Scripts that the last release lacks. List one only if no request of that release needs it."""
 NEW_ARGUMENTS: set[tuple[str, str]] = {
+    ("queue.collect_children", "skips_running"),
     ("queue.step", "pivot"),
     ("queue.step", "sent"),
     ("queue.steps", "scoped"),
 }
 """Arguments that the last release lacks, with their scripts. List one only if it is empty in all its requests."""
+REMOVED_ARGUMENTS: set[tuple[str, str]] = {("queue.stop_awaiting_cleanup", "not_before_ms")}
+"""Arguments that only the last release has. List one only if it came last, and its script has no operation's name."""
 
 _PRINT_SCRIPTS = """
 import sys
@@ -69,6 +72,8 @@ def test_new_arguments_of_scripts_follow_those_of_the_last_release(released_set:
     own, released = bundle.shipped().scripts, released_set.scripts
     for name in sorted(own.keys() & released.keys()):
         released_arguments = [argument.name for argument in released[name].args]
+        if released_arguments and (name, released_arguments[-1]) in REMOVED_ARGUMENTS:
+            released_arguments.pop()
         assert [argument.name for argument in own[name].args][: len(released_arguments)] == released_arguments, name
 
 

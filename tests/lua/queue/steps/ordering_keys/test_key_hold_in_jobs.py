@@ -6,7 +6,6 @@ import pytest
 
 from simpul_server.error_registry import TopicInUse
 from tests.lua.queue.steps.parent import HOUR_MS, MINUTE_MS, Parent
-from tests.lua.queue.steps.sagas.cleanup_waits import enqueue_note, is_waiting, start_cleanup, wait
 
 
 async def set_key_hold(job: Parent, topic: str = "t", **others: Any) -> None:
