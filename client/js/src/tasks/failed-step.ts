@@ -4,8 +4,10 @@
  */
 
 import { causesOf } from "../common/error-text";
+import type { Message } from "./message";
 
 const steps = new WeakMap<object, string>();
+const advice = new WeakMap<Message, string>();
 const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
 
 /** An error that passes through nested steps keeps the innermost. */
@@ -22,4 +24,15 @@ export function takeFailedStepLine(error: unknown): string {
   const step = causes.map((cause) => steps.get(cause)).find((name) => name !== undefined);
   for (const cause of causes) steps.delete(cause);
   return step === undefined ? "" : `\n    in step ${JSON.stringify(step)}`;
+}
+
+/** Adds a text to the error or the reason with which this delivery fails. */
+export function recordAdvice(message: Message, text: string): void {
+  advice.set(message, text);
+}
+
+/** Shortens the error, so that both fit into `lengthMax`. */
+export function withAdvice(error: string, message: Message, lengthMax: number): string {
+  const text = advice.get(message);
+  return text === undefined ? error : `${error.slice(0, Math.max(lengthMax - text.length - 3, 0))} - ${text}`;
 }

@@ -7,7 +7,7 @@ import { Reject, Retry, SimpulError, storedFailureIn } from "../common/errors";
 import { newRequestId } from "../common/names";
 import { wholeMs } from "../common/options";
 import type { WorkerRequests } from "../queue/worker-requests";
-import { takeFailedStepLine } from "./failed-step";
+import { takeFailedStepLine, withAdvice } from "./failed-step";
 import type { Message } from "./message";
 import type { TaskRetries } from "./task-retries";
 
@@ -26,7 +26,7 @@ export class UnknownTask extends Error {
 /** Returns the state of the message afterwards, or undefined if it is ready again. */
 export async function reportFailure(
   requests: WorkerRequests,
-  { receipt, attempt }: Message,
+  message: Message,
   error: unknown,
   timeoutMs: number,
   retries: TaskRetries | undefined,
@@ -35,12 +35,13 @@ export async function reportFailure(
   const stepLine = takeFailedStepLine(error);
   // A node would keep the end, but in JavaScript the innermost frames come first.
   const traceback = errorTrace(error).slice(0, TRACEBACK_LENGTH_MAX - stepLine.length) + stepLine;
-  const common = { receipt, traceback, request_id: newRequestId() };
+  const common = { receipt: message.receipt, traceback, request_id: newRequestId() };
   if (reason !== undefined) {
-    await requests.post("/queue/bury", { ...common, reason: validReason(reason) }, { timeoutMs });
+    const advised = withAdvice(reason, message, ERROR_LENGTH_MAX);
+    await requests.post("/queue/bury", { ...common, reason: validReason(advised) }, { timeoutMs });
     return "dead";
   }
-  const nack = { ...common, ...retryFields(error, attempt), ...retries };
+  const nack = { ...common, ...retryFields(error, message), ...retries };
   return (await requests.post("/queue/nack", nack, { timeoutMs })).state;
 }
 
@@ -52,14 +53,15 @@ function deadLetterReason(error: unknown): string | undefined {
   return stored && errorSummary(stored);
 }
 
-function retryFields(error: unknown, attempt: number) {
+function retryFields(error: unknown, message: Message) {
+  const { attempt } = message;
   const backoffMs = Math.round(RETRY_MS * 2 ** Math.min(attempt - 1, DOUBLINGS_MAX) * (0.8 + Math.random() * 0.4));
   const delayMs = error instanceof Retry ? error.delayMs : undefined;
   const countAttempt = error instanceof Retry ? error.countAttempt : true;
   const isTimeLimit = error instanceof SimpulError && error.code === "time_limit_exceeded";
   const text = isTimeLimit ? `TimeLimitExceeded: ${error.message}` : errorSummary(error);
   return {
-    error: text.slice(0, ERROR_LENGTH_MAX) || undefined,
+    error: withAdvice(text, message, ERROR_LENGTH_MAX).slice(0, ERROR_LENGTH_MAX) || undefined,
     // The topic's backoff ignores attempts that do not count. Such a message would come back at once, forever.
     delay_ms: wholeMs(delayMs) ?? (countAttempt ? undefined : backoffMs),
     default_delay_ms: backoffMs,
