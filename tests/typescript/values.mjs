@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 
+import { currentJob, Reject } from "simpul";
+
 import { client, durable, gate, range, until } from "./helpers.mjs";
 
 class Money {
@@ -89,4 +91,72 @@ test("users' text begins no line of the log, and has no control characters", asy
     assert.ok(entry.includes(String.raw`a\nsimpul: forged\r\u001b[2J\u0085\u2028\u202e`));
     for (const line of entry.split("\n").slice(1)) assert.match(line, /^ +(at|Caused by:) [ -~]*$/);
   }
+});
+
+test("a call keeps the arguments and options that it was made with", async (t) => {
+  const received = [];
+  const store = (chunk, { meta }) => void received.push([chunk, meta.page, currentJob().headers.page]);
+  const run = async (job) => {
+    const [chunk, meta, headers, calls] = [[], {}, {}, []];
+    for (const page of [1, 2]) {
+      chunk.push({ page });
+      meta.page = page;
+      headers.page = String(page);
+      calls.push(tasks.call("store", [chunk], { kwargs: { meta }, headers }));
+      chunk.length = 0;
+    }
+    await job.children("pages", calls);
+    await job.onFailure("undo", calls[0]);
+    throw new Reject("the cleanup runs");
+  };
+  const { tasks } = await durable(t, run, { store });
+  await until(() => received.length === 3);
+  const pageOf = (page) => [[{ page }], page, String(page)];
+  assert.deepEqual(received, [1, 2, 1].map(pageOf));
+});
+
+test("a call keeps its time, and a transformer's output that shares objects with the caller", (t) => {
+  const transformer = { serialize: (value) => value, deserialize: (stored) => stored };
+  const [chunk, at] = [[1], new Date(5)];
+  const call = client(t).sp.tasks("shared", { transformer }).call("store", [chunk], { at });
+  chunk.pop();
+  at.setTime(6);
+  assert.deepEqual([call.data.args, call.options.at], [{ $transformed: [[1]] }, new Date(5)]);
+});
+
+test("an edit of a call's arguments applies to that call only", async (t) => {
+  const chunk = [1];
+  const run = async (job) => {
+    const call = tasks.call("echo", [chunk]);
+    call.data.args[0].push(2);
+    call.data.args.push("added");
+    return await job.child("edited", call);
+  };
+  const { tasks, job } = await durable(t, run, { echo: (...args) => args });
+  assert.deepEqual([await job.result(), chunk], [[[1, 2], "added"], [1]]);
+});
+
+test("an edit that JSON would change is refused when the call is used", async (t) => {
+  const { tasks, job } = await durable(t, (job) => {
+    const call = tasks.call("echo", []);
+    call.data.args.push(new Date(0));
+    return job.child("edited", call).catch((error) => error.message);
+  });
+  assert.match(await job.result(), /args\[0\] is a Date/);
+});
+
+test("enqueueMany encodes each job before its generator reuses the array", async (t) => {
+  function* jobs(chunk = []) {
+    for (const page of [1, 2]) {
+      chunk.push(page);
+      yield { args: [chunk] };
+      chunk.length = 0;
+    }
+  }
+  const tasks = client(t).sp.tasks(randomUUID());
+  await tasks.enqueueMany("store", jobs());
+  assert.deepEqual(
+    (await tasks.topic.peek()).map(({ message }) => message.data.args),
+    [[[1]], [[2]]],
+  );
 });

@@ -41,7 +41,7 @@ function findChanges(value: unknown, path: string, changes: string[], seen: Set<
 function changeOf(value: unknown): string | undefined {
   if (value === undefined) return "undefined, and becomes null";
   if (typeof value === "string") return value.isWellFormed() ? undefined : LONE_SURROGATE;
-  if (value === null || (typeof value !== "object" && typeof value !== "bigint")) return undefined;
+  if (typeof value !== "object" || value === null) return undefined;
   const { constructor, toJSON } = value as { constructor?: { name?: string }; toJSON?: unknown };
   const type = constructor?.name || "a class";
   if (ArrayBuffer.isView(value)) return `binary data (${type}), and becomes a plain object`;
@@ -49,6 +49,6 @@ function changeOf(value: unknown): string | undefined {
     if (type === "Date") return "a Date, and becomes a string";
     return `an instance of ${type}, and becomes the result of its toJSON()`;
   }
-  const losesMethods = typeof value === "object" && hasMethods(value) && !refusedType(value);
+  const losesMethods = hasMethods(value) && !refusedType(value);
   return losesMethods ? `an instance of ${type}, and loses its methods and getters` : undefined;
 }
