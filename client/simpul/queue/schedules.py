@@ -14,9 +14,8 @@ import msgspec
 from simpul import api_types
 from simpul.api_types import Scheduled, ScheduleRequest, Unscheduled, UnscheduleRequest
 from simpul.common.moment import moment
-from simpul.common.payload import encode_whole
 from simpul.common.payload.unfit_items import raising_item, value_or_error
-from simpul.common.payload.values import notes_of
+from simpul.common.payload.values import json_of, notes_of
 from simpul.common.seconds import to_ms
 from simpul.common.warn_once import warn_once
 from simpul.errors import FieldInvalid, ScopeMissing
@@ -114,7 +113,7 @@ def request(
     return ScheduleRequest(
         topic=topic,
         name=name,
-        data=msgspec.Raw(encode_whole(data)),
+        data=msgspec.Raw(json_of(data)),
         notes=notes_of(data),
         cron=cron,
         every_ms=None if every is None else to_ms(every),

@@ -22,11 +22,13 @@ class RemoteFunction(TaskFunction):
         super().__init__(refuse_call, name, time_limit=None)
         self.result_type = result_type
 
-    def call(self, args: Sequence[Any], kwargs: Mapping[str, Any], *, is_in_job: bool = False) -> TaskCall:
+    def call(
+        self, args: Sequence[Any], kwargs: Mapping[str, Any], *, is_in_job: bool = False, is_editable: bool = True
+    ) -> TaskCall:
         """Refuses a changed argument in a job too, because other languages ignore the notes that make a receiver wait.
         The error is a misfit, so it starts no cleanup.
         """
-        return super().call(args, kwargs, is_in_job=False)
+        return super().call(args, kwargs, is_in_job=False, is_editable=is_editable)
 
     def _advice_for_unknown_type(self, name: str) -> str:
         return ". A remote task takes only plain JSON, such as str(value) or msgspec.to_builtins(value)"
