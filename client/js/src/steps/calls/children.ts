@@ -7,7 +7,7 @@ import { JobFailed } from "../../common/errors";
 import { toJson } from "../../common/json";
 import { stringifyJson } from "../../common/large-integers";
 import type { Logger } from "../../common/log";
-import { type EncodingContext, prepareMessage } from "../../queue/outgoing";
+import { type EncodingContext, prepareCall } from "../../queue/outgoing";
 import { childOf } from "../../queue/publish-span";
 import { checkCall, type TaskCall } from "../../tasks/task-call";
 import { isTransformedJob, type Transformer, unwrap } from "../../tasks/transformer";
@@ -39,7 +39,7 @@ export class Children {
     this.topic = checkedTopic(calls, parent);
     const { topic, id, key } = parent.message;
     const role = childOf(topic, parent.subscription, id);
-    this.messages = calls.map(({ data, options }) => prepareMessage(context, this.topic, data, options, role));
+    this.messages = calls.map((call) => prepareCall(context, call, role));
     this.isTransformed = calls.map(({ data }) => isTransformedJob(data));
     this.needsKeyOfParent =
       this.topic === topic && key !== undefined && calls.some(({ options }) => options.key === key);

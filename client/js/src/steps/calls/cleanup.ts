@@ -1,6 +1,6 @@
 /** The call that `onFailure` stores. */
 
-import { type EncodingContext, prepareMessage } from "../../queue/outgoing";
+import { type EncodingContext, prepareCall } from "../../queue/outgoing";
 import { cleanupNamed } from "../../queue/publish-span";
 import { checkCall, type TaskCall } from "../../tasks/task-call";
 import { checkName } from "../replay/names";
@@ -28,5 +28,5 @@ function encodeCleanup(context: EncodingContext, topic: string, name: string, ca
   }
   const timing = (["delayMs", "at", "ttlMs"] as const).find((option) => call.options[option] !== undefined);
   if (timing) throw new TypeError(`A cleanup runs as soon as its job has failed, and never expires. Remove ${timing}.`);
-  return prepareMessage(context, topic, call.data, call.options, cleanupNamed(name));
+  return prepareCall(context, call, cleanupNamed(name));
 }

@@ -61,7 +61,7 @@ export class Misfits {
     );
   }
 
-  private postpone(error: Error, why: string): void {
+  postpone(error: Error, why: string): void {
     const { label, message } = this.run.owner;
     this.run.misfit ??= { postponeMs: MISFIT_DELAY_MS, error };
     this.log.warnOnce(
