@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { test } from "node:test";
 
-import { client, internals, KEEP, range } from "./helpers.mjs";
+import { currentJob, Reject } from "simpul";
+
+import { client, internals, KEEP, range, until } from "./helpers.mjs";
 
 const ID = 1234567890123456123n;
 
@@ -66,4 +68,62 @@ test("a schedule and a signal keep a large integer", async (t) => {
   const { id } = await topic.publish(null);
   await sp.job(topic.name, id).signal("paid", ID);
   assert.equal(await new Promise((resolve) => topic.worker((job) => job.waitFor("paid").then(resolve))), ID);
+});
+
+/** What a task gets for these arguments, by each way to call it. */
+async function receivedBy(t, args) {
+  const { sp } = client(t);
+  const tasks = sp.tasks(randomUUID(), KEEP);
+  const received = {};
+  const record = (way, ...own) => void (received[way] = own);
+  async function parent() {
+    const job = currentJob();
+    await job.onFailure("undo", tasks.call("record", ["cleanup", ...args]));
+    await job.child("child", tasks.call("record", ["child", ...args]));
+    throw new Reject("the cleanup runs");
+  }
+  await tasks.enqueue("record", ["enqueue", ...args]);
+  await tasks.enqueueMany("record", [{ args: ["many", ...args] }, { args: ["other", 1] }]);
+  await tasks.schedule("nightly", "record", ["schedule", ...args], { everyMs: 3_600_000 });
+  await sp.call("/queue/run-schedule", { topic: tasks.topic.name, name: "nightly" });
+  await tasks.enqueue("parent", []);
+  tasks.worker({ record, parent });
+  await until(() => Object.keys(received).length === 6);
+  const { other, ...byWay } = received;
+  assert.deepEqual(other, [1]);
+  return byWay;
+}
+
+for (const hasToJson of [false, true]) {
+  test(`a BigInt argument arrives as a BigInt, ${hasToJson ? "with" : "without"} BigInt.prototype.toJSON`, async (t) => {
+    if (hasToJson) {
+      BigInt.prototype.toJSON = function () {
+        return this.toString();
+      };
+    }
+    t.after(() => delete BigInt.prototype.toJSON);
+    const rows = [{ id: 1n, parent: null, n: 1 }, { id: ID, parent: 0n, n: 2 }, { id: -3n }];
+    const args = [42n, 42, "42", rows, [1n, 1, 1.5], { 0: 7n, length: 1 }];
+    for (const [way, received] of Object.entries(await receivedBy(t, args))) assert.deepEqual(received, args, way);
+  });
+}
+
+test("the notes on a column of BigInts do not grow with its rows", async (t) => {
+  const { sp } = client(t);
+  const tasks = sp.tasks(randomUUID());
+  await tasks.enqueue("run", [range(1000).map((id) => ({ id: BigInt(id) }))], { kwargs: { by: 7n } });
+  const [{ message }] = await tasks.topic.peek();
+  assert.deepEqual([message.data.args[0][5], message.data.kwargs], [{ id: 5 }, { by: 7 }]);
+  assert.deepEqual(message.notes.bigints, [
+    ["args", 0, null, "id"],
+    ["kwargs", "by"],
+  ]);
+});
+
+test("notes that do not fit their data change nothing", () => {
+  const { withBigInts } = internals("common/bigint-notes");
+  const paths = [["args", "length"], ["args", 0], ["args", 1], ["args", 9], ["__proto__", "x"], [], [null], "args", 7];
+  for (const notes of [{ bigints: paths }, { bigints: 1 }, { arguments: [] }, "text", null]) {
+    assert.deepEqual(withBigInts({ args: ["1", 1.5] }, notes), { args: ["1", 1.5] });
+  }
 });

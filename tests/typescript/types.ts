@@ -8,6 +8,7 @@ import {
   Reject,
   Retry,
   type Simpul,
+  type Stored,
   type StreamItem,
   type Transformer,
   type WithReceipt,
@@ -211,4 +212,36 @@ export function doubleOfAListedTopicNeedsNoPause(
   double: Omit<Awaited<ReturnType<Simpul["topics"]>>[number], "paused_in" | "paused_out">,
 ): ReturnType<Simpul["topics"]> {
   return Promise.resolve([double]);
+}
+
+type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
+type OptionalJson = string | number | boolean | null | { [key: string]: OptionalJson | undefined } | OptionalJson[];
+type Expression = number | ["+", Expression, Expression];
+interface Thread {
+  at: Date;
+  replies: Thread[];
+}
+
+export async function recursiveTypes(sp: Simpul, json: Json, optional: OptionalJson, sum: Expression, thread: Thread) {
+  const { step } = currentJob();
+  const ofStep: Json = await step("a", () => json);
+  const cached: OptionalJson = await sp.cache.getOrPut("b", {}, async () => optional);
+  const ofJob: Json = await (await sp.tasks<{ load(): Promise<Json> }>("t").enqueue("load", [])).result();
+  const expression: Expression = await step("c", () => sum);
+  const row = await step("d", () => ({ json, thread }));
+  const at: string = row.thread.replies[0].replies[0].at;
+  // @ts-expect-error: a Date beside a recursive type still becomes a string
+  const changed: Thread = row.thread;
+  return [ofStep, cached, ofJob, expression, at, changed];
+}
+
+function retried<Value>(name: string, work: () => Promise<Value>): Promise<Stored<Value>> {
+  return currentJob().retrying().step(name, work);
+}
+function memoized<Value>(sp: Simpul, key: string, load: () => Promise<Value>): Promise<Stored<Value>> {
+  return sp.cache.getOrPut(key, {}, load);
+}
+export async function genericHelpers(sp: Simpul) {
+  const both = [await retried("a", async () => new Date()), await memoized(sp, "b", async () => new Date())];
+  same<typeof both, string[]>(true);
 }
