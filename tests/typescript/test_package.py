@@ -31,7 +31,7 @@ def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Has the package unchanged, so Node loads the bundle."""
     made = tmp_path_factory.mktemp("project")
     install(made)
-    for name in ("bun.mjs", "bundle.mjs", "types.ts"):
+    for name in ("bun.mjs", "bundle.mjs", "lazy-load.cjs", "types.ts"):
         shutil.copy(Path(__file__).with_name(name), made)
     return made
 
@@ -105,6 +105,16 @@ def test_the_exported_types_describe_the_values(project: Path) -> None:
 def test_a_worker_runs_a_durable_job_under_bun(environment: str, project: Path, request: pytest.FixtureRequest) -> None:
     env = {**request.getfixturevalue(environment), "DO_NOT_TRACK": "1"}
     assert run("bun", "--no-install", "bun.mjs", cwd=project, env=env).split() == ["stopped"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("runtime", ["node", "bun"])
+def test_jobs_start_in_a_clean_context_if_a_request_has_loaded_the_package(
+    runtime: str, project: Path, env: dict[str, str]
+) -> None:
+    if not shutil.which(runtime):
+        pytest.skip("no Bun on this machine: see tests/README.md")
+    assert run(runtime, "lazy-load.cjs", cwd=project, env={**env, "DO_NOT_TRACK": "1"}).split() == ["ada", "nobody"]
 
 
 @pytest.mark.slow

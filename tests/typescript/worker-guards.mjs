@@ -8,7 +8,7 @@ import { test } from "node:test";
 
 import { currentJob } from "simpul";
 
-import { client, gate, internals, KEEP, mockNode, mockWorker, NEVER, output, shorten, until } from "./helpers.mjs";
+import { client, gate, internals, KEEP, mockNode, mockWorker, NEVER, shorten, until } from "./helpers.mjs";
 
 const HOUR_MS = 3_600_000;
 const nextMessage = (topic, options) => new Promise((resolve) => topic.worker(resolve, options));
@@ -23,18 +23,6 @@ test("a worker that is created in a request runs its jobs and listeners outside 
   assert.deepEqual([await (await enqueue()).result(), await inListener], ["nobody", undefined]);
   sp.aroundJob((job, run) => visitor.run(job.headers.visitor, run));
   assert.equal(await (await enqueue()).result(), "bob");
-});
-
-test("jobs start in a clean context even if a request has loaded the package", async () => {
-  const program = `
-    const visitor = new (require("node:async_hooks").AsyncLocalStorage)();
-    visitor.run("ada", async () => {
-      const sp = new (require("simpul").Simpul)({ urls: process.env.SIMPUL_URL });
-      const topic = sp.topic("${randomUUID()}");
-      await topic.publish(1);
-      topic.worker(() => console.log(visitor.getStore() ?? "nobody")).on("completed", () => sp.close());
-    });`;
-  assert.equal(await output(program), "nobody");
 });
 
 test("the field task of a plain message is no task's name, and stays out of the log", async (t) => {

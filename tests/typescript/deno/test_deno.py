@@ -30,6 +30,7 @@ def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("project")
     install(folder)
     shutil.copy(HERE / "scenarios.mjs", folder)
+    shutil.copy(HERE.parent / "lazy-load.cjs", folder)
     return folder
 
 
@@ -77,3 +78,10 @@ def test_worker_runs_a_durable_job_with_tls(deno_run: list[str], project: Path, 
         authority = shutil.copy(tls_env["SSL_CERT_FILE"], folder)
         env = {**SETTINGS, "DENO_DIR": str(project / "cache"), **tls_env, "SSL_CERT_FILE": authority}
         run(*deno_run, f"--allow-read={authority}", "scenarios.mjs", "runDurableJob", cwd=project, env=env)
+
+
+def test_jobs_start_in_a_clean_context_if_a_request_has_loaded_the_package(
+    deno_run: list[str], project: Path, node: NodeProcess
+) -> None:
+    env = {**SETTINGS, "DENO_DIR": str(project / "cache"), "SIMPUL_URL": node.url}
+    assert run(*deno_run, "--allow-read", "lazy-load.cjs", cwd=project, env=env).split() == ["ada", "nobody"]
