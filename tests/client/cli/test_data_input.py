@@ -9,6 +9,8 @@ from pathlib import Path
 
 import pytest
 from simpul import Simpul
+from simpul.cli.data_input import line_values
+from simpul.cli.options import Unreadable
 from simpul.common.arguments.spelling import is_typo_of
 
 from tests.harness.nodes import forked_nodes
@@ -33,13 +35,57 @@ def shell(line: str) -> subprocess.CompletedProcess[str]:
 
 
 def test_json_is_sent_as_it_is_and_other_text_as_a_string(sp: Simpul, name: Name) -> None:
-    strings = ["-", f"@{__file__}", "'{to:a}'", "[a,b]", "[", "False", "0207e51", "42e7051", "4207e51", "NaN"]
+    strings = ["-", f"@{__file__}", "'{to:a}'", "[a,b]", "{name}", "False", "0207e51", "42e7051", "4207e51", "NaN"]
     documents = ['"False"', "[1, 2]", "9.90", "1e6", "4207e+51"]
     texts = [*strings, *documents]
     for arguments, stdin in ((texts, "not for this command"), ([], "\n".join(texts))):
         topic = sp.topic(name())
         assert warnings_of("queue", "publish", topic.name, *arguments, stdin=stdin) == ""
         assert [message.data for message in topic.peek(max=20)] == [*strings, *map(json.loads, documents)]
+
+
+@pytest.mark.parametrize(
+    "record", ['{"id": NaN}', '{"id": 2,}', '{"id": 2', "{'id': 2}", '[{"id": 2},', '["a", NaN]', "[2, 3,]", "[", "  {"]
+)
+def test_broken_record_in_a_file_is_named_before_anything_is_published(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, record: str
+) -> None:
+    lines = [json.dumps({"text": "a" * 1000})] * 100 + ["", record, '{"id": 3}']  # more than one read
+    (path := tmp_path / "orders.jsonl").write_text("\n".join(lines))
+    with path.open() as file:
+        monkeypatch.setattr(sys, "stdin", file)
+        with pytest.raises(Unreadable, match=r"line 102 begins like JSON.* Nothing was published"):
+            next(line_values())
+
+
+def test_indented_array_is_refused_with_its_cure(sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name())
+    done = forked_nodes.run(os.environ, "queue", "publish", topic.name, said=json.dumps([{}], indent=2), timeout_s=60)
+    assert (done.returncode, topic.peek()) == (1, [])
+    assert "line 1 begins like JSON" in done.stderr
+    assert "jq -c '.[]'" in done.stderr
+
+
+@pytest.mark.parametrize("first", ["[INFO] started", "[2031-05-01 12:00:00,123] started", "[1] 4711", "{name}"])
+def test_lines_after_plain_text_are_never_refused(sp: Simpul, name: Name, first: str) -> None:
+    topic = sp.topic(name())
+    assert warnings_of("queue", "publish", topic.name, stdin=f'{{"id": 1}}\n{first}\n{{"id": NaN}}\n[\n') == ""
+    assert [message.data for message in topic.peek()] == [{"id": 1}, first, '{"id": NaN}', "["]
+
+
+@pytest.mark.parametrize("command", ["queue publish {} 1 DATA", "cache put {} DATA", "cache put {}"])
+def test_broken_document_is_refused(sp: Simpul, name: Name, command: str) -> None:
+    topic, broken = sp.topic(name()), '{\n  "id": 2,\n}'
+    words = [broken if word == "DATA" else word for word in command.format(topic.name).split()]
+    done = forked_nodes.run(os.environ, *words, said=broken, timeout_s=60)
+    assert (done.returncode, topic.peek(), sp.get(topic.name)) == (1, [], None)
+    assert "begins like JSON, but is not valid JSON. Nothing was sent" in done.stderr
+
+
+def test_json_lines_are_stored_as_one_text(sp: Simpul, name: Name) -> None:
+    key, text = name(), '{"id": 1}\n{"id": 2}'
+    assert warnings_of("cache", "put", key, stdin=text) == ""
+    assert sp.get(key) == text
 
 
 def test_publish_refuses_a_dash_in_place_of_the_standard_input(sp: Simpul, name: Name) -> None:

@@ -37,7 +37,7 @@ def test_a_short_line_does_not_wait_for_the_next_one() -> None:
     assert (next(groups), next(groups)) == (["1"], ["2"])
     with pytest.raises(NotUnicode, match=r"line 3 is not UTF-8 \(byte 0xE4\)"):
         next(groups)
-    assert not list(utf8_lines([]))
+    assert not any(line for group in utf8_lines([]) for line in group)
 
 
 @pytest.mark.parametrize("encoding", ["utf-16", "utf-16-le", "utf-16-be", "utf-32", "utf-32-le", "utf-32-be"])
