@@ -9,8 +9,11 @@ from typing import Any
 _MODULES = {
     "simpul.batching": "simpul.queue.publishing",
     "simpul.cache_calls": "simpul.cache.cache_calls",
+    "simpul.declarations": "simpul.queue.declarations",
     "simpul.message": "simpul.queue.failure",
+    "simpul.nodes": "simpul.transport.nodes",
     "simpul.queue.batching": "simpul.queue.publishing",
+    "simpul.queue.hooks": "simpul.worker.hooks",
     "simpul.queue.jobs": "simpul.tasks.jobs",
     "simpul.queue.journal": "simpul.steps.storage.journal",
     "simpul.queue.origin": "simpul.tasks.origin",

@@ -24,3 +24,8 @@ def context_of(tls: Authority | None) -> ssl.SSLContext | None:
     except OSError as error:
         reason = f"it holds no certificate. {PEM_RULE}" if isinstance(error, ssl.SSLError) else error.strerror
         raise ValueError(f"tls: {os.fspath(tls)} cannot be read: {reason}") from None
+
+
+def portable(tls: Authority | None) -> ssl.SSLContext | str | None:
+    """The same authority for later use, when the working directory may be another."""
+    return tls if tls is None or isinstance(tls, ssl.SSLContext) else os.path.abspath(tls)
