@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from simpul.common.arguments.require_list import require_list
 from simpul.error import SimpulError
@@ -13,6 +13,8 @@ _IDS_MAX = 1000
 
 def parts_of(ids: Iterable[str]) -> list[list[str]]:
     """At least one part. No id is in two parts, or a message that dies again could be redriven twice."""
+    if isinstance(ids, Mapping) and ("ids" in ids or "id" in ids):  # any other mapping may be keyed by the ids
+        raise TypeError('ids: this is a dictionary of options. Pass only the list, as in ["reminder-7"]')
     given = require_list("ids", ids)
     if len(given) <= _IDS_MAX:
         return [given]
