@@ -491,6 +491,16 @@ class JournalFull(SimpulError):
     unit: str
 
 
+class SignalMismatch(SimpulError):
+    """Job waits for the other kind of signal."""
+
+    code = "signal_mismatch"
+    status = 409
+    retry = "no"
+    id: str
+    topic: str
+
+
 class TopicFull(SimpulError):
     """Topic is full."""
 
@@ -567,6 +577,15 @@ class ExpiresBeforeDue(SimpulError):
     delay_ms: int
     limit: int
     lifetime_ms: int
+
+
+class RefundTooLate(SimpulError):
+    """Refund comes too late."""
+
+    code = "refund_too_late"
+    status = 409
+    retry = "no"
+    key: str
 
 
 class SubscriptionUnknown(SimpulError):
@@ -1367,6 +1386,7 @@ BY_CODE: dict[str, type[SimpulError]] = {
     "receipt_superseded": ReceiptSuperseded,
     "extension_too_long": ExtensionTooLong,
     "journal_full": JournalFull,
+    "signal_mismatch": SignalMismatch,
     "topic_full": TopicFull,
     "batch_too_large": BatchTooLarge,
     "topic_paused": TopicPaused,
@@ -1375,6 +1395,7 @@ BY_CODE: dict[str, type[SimpulError]] = {
     "topic_has_consumers": TopicHasConsumers,
     "subscription_required": SubscriptionRequired,
     "expires_before_due": ExpiresBeforeDue,
+    "refund_too_late": RefundTooLate,
     "subscription_unknown": SubscriptionUnknown,
     "subscriptions_full": SubscriptionsFull,
     "topic_unknown": TopicUnknown,

@@ -163,9 +163,9 @@ class Topic:
         return max(self.length() + len(new) - most, 0) if most is not None and new else 0
 
     def expires_before_due(self, delay: int, life: int) -> bool:
-        """Whether the retention refuses a message. One whose own lifetime ends before its delay is accepted."""
+        """Whether its own lifetime or the retention refuses a message."""
         retention = self.settings.retention
-        return retention is not None and retention <= delay and not 0 < life <= delay
+        return 0 < life <= delay or (retention is not None and retention <= delay)
 
     def was_seen(self, name: str) -> bool:
         return bool(self.settings.dedup) and self.seen.get(name, -1) > self.now

@@ -9,6 +9,7 @@
 --   keep_ms: how long outcomes are kept, ms; it is needed without a request id, too
 -- Replies:
 --   OK applied: the part of the change that was made
+--   REFUND_TOO_LATE: refused: the admission still counts, but it is older than keep_ms
 -- Complexity: O(1): a log has about 50 entries at most
 
 -- Called when a client was admitted with an estimated cost and now knows the real one.
@@ -21,4 +22,7 @@ if early_reply then
 end
 local per_ms, admitted_ms, change = tonumber(ARGV.per_ms), tonumber(ARGV.admitted_ms), tonumber(ARGV.change)
 local applied, outcome_ms = Correction.apply(KEYS.fence, KEYS.rate_window, per_ms, admitted_ms, change, tonumber(ARGV.keep_ms))
+if not applied then
+  return { REFUND_TOO_LATE }
+end
 return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, outcome_ms, { OK, applied })

@@ -13,6 +13,7 @@
 --   OK outcome:text: stored, or the reason why nothing was stored: duplicate, late (the wait has timed out) or ended (the job
 --     is finished, or is being moved to another topic)
 --   MESSAGE_UNKNOWN: there is no such message
+--   SIGNAL_MISMATCH: refused: the job waits for this name only in the other form, plain or numbered
 --   JOURNAL_FULL (from queue/lib/steps/journal_pages): refused: the job's journal would exceed one of its limits
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
 
@@ -25,6 +26,7 @@ local Limits = require("limits")
 local Job = require("queue.lib.jobs.job")
 local JournalEntry = require("queue.lib.steps.journal_entry")
 local JournalPages = require("queue.lib.steps.journal_pages")
+local SignalForms = require("queue.lib.steps.signal_forms")
 local Signals = require("queue.lib.steps.signals")
 local Due = require("queue.lib.storage.due")
 local Message = require("queue.lib.storage.message")
@@ -64,12 +66,15 @@ elseif JournalEntry.find(text, JournalEntry.signal_section, name) then
   return { OK, "duplicate" }
 end
 
--- Check that the signal comes in time.
+-- Check that the signal comes in time, and in the form that the job reads.
 local entries = Signals.steps_and_open_calls(journal)
 local open_waits, has_timed_out = Signals.find_waits(entries, name, now_ms)
 local is_awaited = #open_waits > 0
 if has_timed_out and not is_awaited then
   return { OK, "late" }
+end
+if not is_awaited and SignalForms.is_mismatch(entries, ARGV.name, ARGV.numbered == "1", now_ms) then
+  return { SIGNAL_MISMATCH }
 end
 
 -- Change the journal in memory: add the signal, and end the waits for it.

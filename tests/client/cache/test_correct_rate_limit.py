@@ -89,8 +89,8 @@ def aged(receipt):
     return json.dumps(fields | {"admitted_ms": fields["admitted_ms"] - 660_000})
 
 
-@pytest.mark.parametrize(("is_late", "cost", "applied"), [(True, 100, 0), (True, 500, 100), (False, 100, -300)])
-async def test_late_correction_counts_a_higher_cost_and_refunds_nothing(client, name, *, is_late, cost, applied):
+@pytest.mark.parametrize(("is_late", "cost", "applied"), [(True, 500, 100), (False, 100, -300)])
+async def test_late_correction_counts_a_higher_cost(client, name, *, is_late, cost, applied):
     receipt = (await done(client.rate_limit(name(), limit=1000, per=DAY_S, cost=400))).receipt
     assert await done(client.correct_rate_limit(aged(receipt) if is_late else receipt, cost=cost)) == applied
 

@@ -24,7 +24,7 @@ for (const options of [{ paused: true }, {}]) {
 @pytest.mark.parametrize("is_kicked", [True, False])
 def test_topic_is_removed_when_its_parked_message_is_cancelled_before_the_expiry(node, shop, is_kicked):
     message = {"topic": shop.topic.name, "id": "approval"}
-    node.ok("/queue/publish", **message, data=1, delay_ms=365 * DAY, ttl_ms=30 * DAY)
+    node.ok("/queue/publish", **message, data=1, delay_ms=29 * DAY, ttl_ms=30 * DAY)
     if is_kicked:
         node.ok("/queue/kick", topic=shop.topic.name, ids=["approval"])
         assert shop.topic.status().ready == 1

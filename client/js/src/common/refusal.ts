@@ -7,8 +7,14 @@ import { causesOf, fieldOf } from "./error-text";
 import { currentScope, type Scope } from "./scope";
 import { shared } from "./shared";
 
-/** The refusals of nodes that say that a call does not fit its topic. */
-const CODES: unknown[] = ["expires_before_due", "subscription_required", "topic_has_consumers"];
+/** The refusals of nodes that say that only other code can make a call succeed. */
+const CODES: unknown[] = [
+  "expires_before_due",
+  "refund_too_late",
+  "signal_mismatch",
+  "subscription_required",
+  "topic_has_consumers",
+];
 
 const refusals = shared("refusals", () => new WeakSet<object>());
 

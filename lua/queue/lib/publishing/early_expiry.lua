@@ -1,10 +1,8 @@
--- Refuses a delayed message that the queue's retention would end before it is due, so that it would never be delivered. The
--- retention counts from the publish (see Store.record_with).
---
--- A message whose own TTL is no longer than its delay is accepted. Its publisher has chosen both, to park it until a kick.
+-- Refuses a delayed message that its TTL or the queue's retention would end before it is due, so that it would never be
+-- delivered. Both count from the publish (see Store.record_with).
 -- Replies:
---   EXPIRES_BEFORE_DUE delay_ms lifetime_ms why:text: a message's delay is at least the retention. why is subscription if
---     that is a subscription's setting, and otherwise retention
+--   EXPIRES_BEFORE_DUE delay_ms lifetime_ms why:text: a message's delay is at least its lifetime. why is what sets that:
+--     ttl, retention, or subscription for the retention of a subscription
 local MessageList = require("queue.lib.publishing.message_list")
 local Options = require("queue.lib.publishing.options")
 
@@ -14,10 +12,12 @@ local EarlyExpiry = {}
 function EarlyExpiry.refusal(queue, delay_ms, ttl_ms)
   local config, delay = queue.config, tonumber(delay_ms)
   local due_in_ms = delay < 0 and -delay - queue.now_ms or delay
+  if ttl_ms > 0 and ttl_ms <= due_in_ms then
+    return { EXPIRES_BEFORE_DUE, due_in_ms, ttl_ms, "ttl" }
+  end
   -- A temporary subscription never makes a publish fail, so the message expires there.
   local retention_ms = not config.idle_ms and config.retention_ms or 0
-  local is_parked = ttl_ms > 0 and ttl_ms <= due_in_ms
-  if retention_ms > 0 and retention_ms <= due_in_ms and not is_parked then
+  if retention_ms > 0 and retention_ms <= due_in_ms then
     return { EXPIRES_BEFORE_DUE, due_in_ms, retention_ms, config.subscription and "subscription" or "retention" }
   end
 end

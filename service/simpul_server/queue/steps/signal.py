@@ -17,6 +17,7 @@ from simpul_server.error_registry import (
     JournalFull,
     MessageUnknown,
     PayloadTooLarge,
+    SignalMismatch,
     StoreNearlyFull,
     SubscriptionUnknown,
 )
@@ -72,7 +73,7 @@ class Signalled(msgspec.Struct):
     name="signalJob",
     memory=FOLLOW_UP,
     needs=(Need("queue:publish", "topic"),),
-    errors=(JournalFull, MessageUnknown, PayloadTooLarge, StoreNearlyFull, SubscriptionUnknown),
+    errors=(JournalFull, MessageUnknown, PayloadTooLarge, SignalMismatch, StoreNearlyFull, SubscriptionUnknown),
     payload_field="data",
     examples=(
         Example({"topic": "t", "id": "order-18", "name": "approved", "data": {"by": "ops"}}, Signalled("stored")),

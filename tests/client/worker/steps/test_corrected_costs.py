@@ -1,6 +1,8 @@
 """A durable job corrects the cost of a rate limit, on the test server whose time moves."""
 
+import pytest
 from simpul import current_job
+from simpul.errors import RefundTooLate
 
 from tests.client.worker import drained
 
@@ -28,4 +30,8 @@ def test_correction_in_a_step_counts_once_when_the_job_replays_after_the_outcome
     sp.advance(3601)
     sp.drain()
     assert [job.result() for job in jobs] == [-150, 100]
-    assert (correct(late.receipt, 0), admit(0).remaining) == (0, 550)
+    with pytest.raises(RefundTooLate):
+        correct(late.receipt, 0)
+    assert admit(0).remaining == 550
+    sp.advance(2 * 86400)
+    assert correct(late.receipt, 0) == 0  # the estimate no longer counts

@@ -26,3 +26,11 @@ def test_numbered_signal_is_refused_when_all_numbers_are_taken(run: Runner) -> N
     run.publish("j")
     replies = [run.call("queue.signal", "topic", id="j", name="item", data="1", numbered="1") for _ in range(101)]
     assert [reply.fields[0] for reply in replies] == [b"stored"] * 100 + [b"signals"]
+
+
+def test_signal_is_refused_while_the_job_waits_for_its_name_in_the_other_form(run: Runner) -> None:
+    run.publish("j")
+    run.call("queue.suspend", "topic", name="paid", state="waiting", duration_ms=60_000, **deliver(run))
+    assert run.call("queue.signal", "topic", id="j", name="paid", data="1", numbered="1").code == "signal_mismatch"
+    assert run.call("queue.signal", "topic", id="j", name="paid", data="1").fields == [b"stored"]
+    assert run.call("queue.signal", "topic", id="j", name="paid", data="1", numbered="1").fields == [b"stored"]

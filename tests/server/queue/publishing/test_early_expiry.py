@@ -22,11 +22,26 @@ async def stored_count(node: DirectNode, **queue: str) -> int:
     return int(state["ready"] + state["delayed"])
 
 
-@pytest.mark.parametrize("retention_ms", [None, HOUR])
-async def test_message_with_a_ttl_below_its_delay_is_parked_for_a_kick(direct_node, retention_ms):
-    await direct_node.ask("/queue/settings", topic="t", retention_ms=retention_ms)
-    await publish(direct_node, delay_ms=2 * HOUR, ttl_ms=HOUR)
-    assert (await direct_node.ask("/queue/kick", topic="t"))["kicked"] == 1
+@pytest.mark.parametrize("ttl_ms", [HOUR, 2 * HOUR])
+async def test_delay_beyond_the_ttl_is_refused(direct_node, ttl_ms):
+    with pytest.raises(ExpiresBeforeDue, match=f"delay is 7200000 ms, but its ttl_ms ends it {ttl_ms} ms after"):
+        await publish(direct_node, delay_ms=2 * HOUR, ttl_ms=ttl_ms)
+    assert await stored_count(direct_node) == 0
+
+
+@pytest.mark.parametrize(
+    ("path", "fields"),
+    [
+        ("/queue/publish", {"data": 1, "ttl_ms": HOUR, "deliver_at_ms": int(time.time() * 1000) + 48 * HOUR}),
+        ("/queue/publish", {**DELAYED, "ttl_ms": HOUR, "key": "k", "coalesce": True}),
+        ("/queue/batch", {"messages": [{"data": 0}, {**DELAYED, "ttl_ms": HOUR}]}),
+    ],
+    ids=["moment", "coalescing", "batch"],
+)
+async def test_every_way_to_publish_checks_the_ttl(direct_node, path, fields):
+    with pytest.raises(ExpiresBeforeDue, match="its ttl_ms"):
+        await direct_node.ask(path, topic="t", **fields)
+    assert await stored_count(direct_node) == 0
 
 
 @pytest.mark.parametrize(("retention_ms", "ttl_ms"), [(HOUR, None), (2 * HOUR, 3 * HOUR)])
