@@ -1,5 +1,6 @@
 // topic.bulkWorker. test_package.py runs this with a real node.
 import assert from "node:assert/strict";
+import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
 import { test } from "node:test";
 
@@ -171,6 +172,44 @@ test("a burst runs hooks once for each call, with the shared headers, and refuse
   start(handle, { max: 2 });
   await sp.runWorkers({ burst: true });
   assert.deepEqual(seen, [{ region: "eu" }, "locked"]);
+});
+
+function tenantDespiteErrors(job) {
+  try {
+    return job.headers.tenant ?? "nobody";
+  } catch {
+    return "nobody";
+  }
+}
+
+for (const [how, tenantOf] of [
+  ["reads", (job) => job.headers.tenant ?? "nobody"],
+  ["tests for", (job) => ("tenant" in job.headers ? job.headers.tenant : "nobody")],
+  ["catches the errors of", tenantDespiteErrors],
+]) {
+  test(`a hook that ${how} a header gets lists with one value of it, in their first attempt`, async (t) => {
+    const { sp, log, topic, start, calls, reaches } = await backlog(t, 0);
+    const headersOf = (tenant, index) => ({ ...(tenant && { tenant }), traceparent: String(index) });
+    const tenants = ["a", "b", "a", undefined, "b"];
+    await topic.publishMany(
+      tenants.map((name, index) => ({ id: `${index}`, data: 1, headers: headersOf(name, index) })),
+    );
+    const [tenant, seen] = [new AsyncLocalStorage(), []];
+    sp.aroundJob((job, run) => {
+      assert.ok(job.headers.traceparent === undefined || job.id === "3");
+      return tenant.run(tenantOf(job), run);
+    });
+    start(([{ attempt }]) => seen.push(`${tenant.getStore()} ${attempt}`), { max: 5 });
+    await reaches({});
+    assert.deepEqual([calls, seen, log.warnings], [["0 2", "1 4", "3"], ["a 1", "b 1", "nobody 1"], []]);
+  });
+}
+
+test("a bulk worker gets the BigInts of a task's call", async (t) => {
+  const { sp, topic } = await backlog(t, 0);
+  await sp.tasks(topic.name).enqueue("run", [5n]);
+  const [message] = await new Promise((resolve) => topic.bulkWorker(resolve));
+  assert.deepEqual(message.data.args, [5n]);
 });
 
 for (const [what, result] of [

@@ -58,6 +58,10 @@ export class BulkBuffer extends DeliveryBuffer {
   private readonly lingerMs: number;
   /** Undefined until a slot is free for the next call. */
   private lingersUntil: number | undefined;
+  /** The headers that a hook has needed, and in which the messages of a call differed. Each call has one value. */
+  private readonly groupingHeaders = new Set<string>();
+  /** The last call of each message. */
+  private readonly calls = new WeakMap<Delivery, BulkCall>();
 
   constructor(
     private readonly requests: WorkerRequests,
@@ -79,7 +83,33 @@ export class BulkBuffer extends DeliveryBuffer {
     if (this.deliveries[0]!.interruption) return super.takeCall(); // it is only requeued
     const firstAlone = this.deliveries.findIndex((delivery) => !mayShareCall(delivery));
     const count = firstAlone < 0 ? this.size : Math.max(firstAlone, 1);
-    return new BulkCall(this.requests, this.deliveries.splice(0, Math.min(count, this.callSize)));
+    const members = this.takeGroup(Math.min(count, this.callSize));
+    const call = new BulkCall(this.requests, members);
+    for (const member of members) this.calls.set(member, call);
+    return call;
+  }
+
+  /** The messages of a call that a mixed header has ended are grouped by it, instead of running alone. */
+  override addReruns(deliveries: Delivery[]): void {
+    const mixedHeader = deliveries[0] && this.calls.get(deliveries[0])?.mixedHeader;
+    if (mixedHeader === undefined) return super.addReruns(deliveries);
+    this.groupingHeaders.add(mixedHeader);
+    for (const delivery of deliveries) delivery.hasStarted = false;
+    this.deliveries.unshift(...deliveries);
+    this.lingersUntil = now(); // they have already lingered
+  }
+
+  /** Removes those of the first `count` deliveries that agree with the first in the grouping headers. */
+  private takeGroup(count: number): Delivery[] {
+    const taken = this.deliveries.splice(0, count);
+    if (this.groupingHeaders.size === 0) return taken;
+    const { headers } = taken[0]!.message;
+    const names = [...this.groupingHeaders];
+    const agrees = ({ message }: Delivery) => names.every((name) => message.headers[name] === headers[name]);
+    const others = taken.filter((delivery) => !agrees(delivery));
+    this.deliveries.unshift(...others);
+    if (others.length > 0) this.lingersUntil = now();
+    return taken.filter(agrees);
   }
 }
 

@@ -2,13 +2,15 @@
 
 The dispatcher, the leases and the settler see single messages. The wrapped pool sees one delivery for each call, whose
 `members` are the messages. If a call with several fails, each runs again alone, and only that outcome counts.
+Once a hook has needed a header in which they differed, each call has messages with one value of that header.
 """
 
 from __future__ import annotations
 
 import asyncio
-from collections import deque
-from collections.abc import Callable, Iterator
+from collections import defaultdict, deque
+from collections.abc import Callable, Iterator, Sequence
+from typing import TypeVar
 
 from simpul.common.clock import steady_s
 from simpul.queue.failure import Failure
@@ -18,6 +20,8 @@ from simpul.worker.pipeline.delivery import Delivery
 from simpul.worker.pipeline.handler_pool import HandlerPool, MakePool, Owner
 from simpul.worker.registration import BulkOptions, RegisteredWorker
 
+Member = TypeVar("Member", bound=Attempt)
+
 
 def must_rerun_alone(member: Attempt, call: Attempt, outcome: Outcome) -> bool:
     """Whether a message has no outcome yet, because any other message of its call may have caused the failure."""
@@ -25,6 +29,14 @@ def must_rerun_alone(member: Attempt, call: Attempt, outcome: Outcome) -> bool:
         return False
     applies_to_all = outcome.delay is not None or not outcome.count_attempt  # a Retry, or the stop timeout
     return not applies_to_all and not member.message.is_settled and member.interruption is None
+
+
+def grouped_by(headers: Sequence[str], attempts: Sequence[Member]) -> list[list[Member]]:
+    """Lists of the messages that agree in these headers, in the order of their first messages."""
+    groups = defaultdict[tuple[str | None, ...], list[Member]](list)
+    for attempt in attempts:
+        groups[tuple(map(attempt.message.headers.get, headers))].append(attempt)
+    return list(groups.values())
 
 
 class BulkPool(HandlerPool):
@@ -46,6 +58,7 @@ class BulkPool(HandlerPool):
         """The messages of failed calls. Each runs alone, before any gathered message."""
         self._calls: dict[Delivery, deque[Delivery]] = {}
         """The calls in the wrapped pool, each with the queue that its messages came from."""
+        self._grouping_headers: list[str] = []
         self._linger_until: float | None = None
         """None until a slot is free for the gathered messages."""
         self._timer: asyncio.Handle | None = None
@@ -77,7 +90,7 @@ class BulkPool(HandlerPool):
     def _start_calls(self) -> None:
         self._cancel_timer()
         while self._reruns and self._has_free_slot():
-            self._start_call(self._reruns, 1)
+            self._start_call([self._reruns.popleft()], self._reruns)
         while self._gathered and self._has_free_slot():
             if self._linger_until is None:
                 self._linger_until = steady_s() + self._options.linger_s
@@ -85,8 +98,11 @@ class BulkPool(HandlerPool):
             if left_s > 0 and self._may_linger():
                 self._timer = asyncio.get_running_loop().call_later(left_s, self._start_calls)
                 return
-            self._linger_until = None
-            self._start_call(self._gathered, min(len(self._gathered), self._options.max))
+            members, others = self._take_list()
+            if not others:  # otherwise those have already lingered
+                self._linger_until = None
+            self._gathered.extendleft(reversed(others))
+            self._start_call(members, self._gathered)
         if not self._gathered:
             self._linger_until = None
 
@@ -101,8 +117,16 @@ class BulkPool(HandlerPool):
             return False
         return not any(delivery.message.key or delivery.message.handle_alone for delivery in self._gathered)
 
-    def _start_call(self, queue: deque[Delivery], size: int) -> None:
-        members = [queue.popleft() for _ in range(size)]
+    def _take_list(self) -> tuple[list[Delivery], list[Delivery]]:
+        """Removes up to `max` messages. Returns those that may share a call with the first, and the others."""
+        taken = [self._gathered.popleft() for _ in range(min(len(self._gathered), self._options.max))]
+        if not self._grouping_headers:
+            return taken, []
+        members = grouped_by(self._grouping_headers, taken)[0]
+        chosen = set(members)
+        return members, [delivery for delivery in taken if delivery not in chosen]
+
+    def _start_call(self, members: list[Delivery], queue: deque[Delivery]) -> None:
         call = Delivery(self._worker.message_of(members[0].delivery), members[0].worker_name)
         call.set_members(members)
         call.time_limit_s = self._worker.options.time_limit
@@ -128,9 +152,18 @@ class BulkPool(HandlerPool):
         release(call, outcome if reruns else None)  # otherwise the settler still logs the failure
         if self._is_closed:
             self._requeue(reruns)
+            return
+        if isinstance(outcome, Failure) and outcome.mixed_header is not None:
+            self._group_by(outcome.mixed_header)
+            self._gathered.extendleft(reversed(reruns))
+            self._linger_until = steady_s()  # they have already lingered
         else:
             self._reruns.extend(reruns)
-            self._check_soon()
+        self._check_soon()
+
+    def _group_by(self, header: str) -> None:
+        if header not in self._grouping_headers:
+            self._grouping_headers.append(header)
 
     def abandoned(self, call: Delivery, failure: Failure, thread_ended: asyncio.Event) -> None:
         self.give_up(call, failure)
