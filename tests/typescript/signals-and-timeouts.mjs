@@ -28,36 +28,6 @@ test("a checkout that overtakes items of the last run gets a warning", async (t)
   assert.match(log.warnings.join(), /without receiving 2 of its signals "item"/);
 });
 
-for (const place of ["before a wait", "in a step", "after the last wait"]) {
-  test(`a send ${place} is refused only if a replay would repeat it`, async (t) => {
-    const { job, stopsAt } = await durable(t, async ({ receive, step, waitFor }) => {
-      try {
-        if (place === "before a wait") await job.send("item");
-        if (place === "in a step") await step("add", () => job.send("item"));
-        await waitFor("go");
-        if (place === "after the last wait") await job.send("item");
-      } catch ({ message }) {
-        refusals.push(message);
-      }
-      const next = () => receive("item", { timeoutMs: 0 }).catch(({ code }) => code);
-      return [await next(), await next()];
-    });
-    const refusals = [];
-    await stopsAt("go");
-    await job.signal("go");
-    assert.deepEqual(await job.result(), [null, "signal_timeout"]);
-    assert.equal(/"item" outside a step/.test(refusals.join()), place === "before a wait");
-  });
-}
-
-test("a send before a suspended backoff gets a warning, because no replay can refuse it", async (t) => {
-  const { job, log } = await durable(t, async ({ retrying }) => {
-    await job.send("item");
-    await retrying({ backoffMs: HOUR_MS }).step("pay", () => Promise.reject(new Error("down")));
-  });
-  await until(() => /has sent "item" outside a step/.test(log.warnings.join()));
-});
-
 test("the longest name of a signal can be sent and received, under the name that Python derives", async (t) => {
   const name = "ä".repeat(256);
   const { job } = await durable(t, async ({ receive }) => [await receive(name), await receive(name)]);

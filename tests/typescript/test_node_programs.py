@@ -21,6 +21,7 @@ SUITES = [
     "step-endings.mjs",
     "task-retries.mjs",
     "fail-open.mjs",
+    "sends-outside-steps.mjs",
 ]
 
 

@@ -9,6 +9,8 @@
     lifecycle/   may a call start? Does the delivery end with a suspension, an ack or a nack?
     streams/     what goes to the job's stream?
 
+`sending` lets a client ask `replay/sent_messages` whether a message outside of steps was sent by an earlier run.
+
 For example, `RunningJob.await_signal` goes through these calls:
 
     Run.start                   refuses the call if the run is ending

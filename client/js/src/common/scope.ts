@@ -4,6 +4,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 
 import { now } from "./clock";
 import { Condition } from "./condition";
+import type { SendMemory } from "./send-memory";
 import { shared } from "./shared";
 
 /** A "phase" is the job's function, or the hooks around it. An "attempt" of a step is open only after its timeout. */
@@ -19,12 +20,6 @@ export function currentScope(): Scope | undefined {
 /** Whether the caller is the function of a running step. */
 export function isInStep(): boolean {
   return currentScope()?.step !== undefined;
-}
-
-/** Rejects if the calling job is in a replay that would repeat this `Job.send`. Undefined in a step, or without a job. */
-export function checkSend(name: string): Promise<void> | undefined {
-  const path = currentScope()?.path;
-  return path?.every(({ kind }) => kind !== "step") ? path.at(-1)!.beforeSend?.(name) : undefined;
 }
 
 export class Scope {
@@ -50,8 +45,8 @@ export class Scope {
   release: (() => Promise<void>) | undefined;
   /** For a lock that is held or requested: asks its function to stop, and keeps the lock. */
   abortWork: ((reason: Error) => void) | undefined;
-  /** For the outermost scope: checks a numbered signal that the run sends outside of steps. */
-  beforeSend: ((name: string) => Promise<void> | undefined) | undefined;
+  /** For the outermost scope: what the job has sent outside of steps, while a replay may follow. */
+  sendMemory: (() => SendMemory | undefined) | undefined;
   /** For the outermost scope: called when an error of code that the run has started ends the process. */
   onCrash: ((error: unknown) => void) | undefined;
   /** For the outermost scope: returns what a request of `sp.call` must wait for, if anything. */

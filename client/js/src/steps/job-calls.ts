@@ -18,6 +18,7 @@ import { onFailure } from "./calls/cleanup";
 import { StepRunner } from "./calls/step-runner";
 import { Waits } from "./calls/waits";
 import type { Run } from "./lifecycle/run";
+import { SentMessages } from "./replay/sent-messages";
 import { Steps } from "./steps";
 
 export class JobCalls {
@@ -35,6 +36,11 @@ export class JobCalls {
 
   onFailure(name: string, cleanup: TaskCall): Promise<unknown> {
     return onFailure(this.steps, name, cleanup);
+  }
+
+  rememberSends(): SentMessages {
+    const { run, journal, misfits } = this.steps;
+    return new SentMessages(run, journal, misfits);
   }
 
   onJobReturned(): Promise<void> {

@@ -33,6 +33,10 @@ export function checkIds(topic: string, task: string, batch: Enqueued[]): void {
   throw idTaken(topic, task, id, conflict, progress, { index, ids: taken.map(({ id }) => id) });
 }
 
+export function isIdTaken(topic: string, enqueued: Enqueued): boolean {
+  return conflictOf(topic, enqueued) !== undefined;
+}
+
 /** For an outbox, which sends no request: the id of the calling job is always in use. */
 export function refuseOwnId(topic: string, task: string, id: string): void {
   if (isOwnId(topic, id)) throw idTaken(topic, task, id, OWN_ID);

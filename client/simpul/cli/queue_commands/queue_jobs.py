@@ -184,7 +184,8 @@ def signal(
     value = None if data is None else single_value(data)
     hints = PrintedHints([job_id])
     with hints.exit_if_unknown():
-        is_stored = source._client._run(jobs.signal(source, job_id, name, value, numbered=numbered, hints=hints))
+        request = jobs.signal_request(source, job_id, name, value, numbered=numbered)
+        is_stored = source._client._run(jobs.send_signal(source, request, hints))
     if not is_stored:
         raise SimpulError(
             f"{job_id} will not get the signal {compact(name)}: it has an earlier signal of this name, its wait has "

@@ -31,9 +31,6 @@ class ReplayCheck:
             self._asked_before_threads = self._asked.copy()
         self._asked.add(name)
 
-    def was_asked(self, name: str) -> bool:
-        return name in self._asked
-
     def on_return(self, name: str) -> None:
         self._returned.add(name)
 

@@ -12,7 +12,7 @@ from simpul.queue import settling
 from simpul.queue.failure import Failure
 from simpul.steps.lifecycle.activities import WAIT_FOR_ANY, Activity
 from simpul.steps.lifecycle.run import Run
-from simpul.steps.replay.repeated_sends import RepeatedSends
+from simpul.steps.replay.sent_messages import SentMessages
 from simpul.steps.storage.journal import Journal
 from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
@@ -24,10 +24,10 @@ _decode_suspension = msgspec.json.Decoder(api_types.Suspension).decode
 class Suspender:
     """Callers send these requests through `DeliveryState.exclusively`, so that no step begins meanwhile."""
 
-    def __init__(self, run: Run, journal: Journal, repeated_sends: RepeatedSends) -> None:
+    def __init__(self, run: Run, journal: Journal, sent: SentMessages) -> None:
         self._run = run
         self._journal = journal
-        self._repeated_sends = repeated_sends
+        self._sent = sent
         self.has_concurrent_waits = False
         """Whether the job has ever waited for several calls at once. From then on, each request names all of them."""
         self._has_ended_call = False
@@ -44,6 +44,7 @@ class Suspender:
 
     def suspend(self, first: Activity, calls: list[Activity], *, prefer: str | None) -> Flow[Step]:
         """Returns the outcome of `first` or of one of `calls`, the open sleeps and waits. Or raises Suspended."""
+        yield from self._sent.store()
         if self._needs_new_run(calls):
             yield from self.postpone(0)
         request = SuspendRequest(
@@ -66,7 +67,6 @@ class Suspender:
             self._warn_of_unacquired_lock()
             self._warn_of_abandoned_step(request)
             self._run.pitfalls.warn_of_cancelled_children()
-            self._repeated_sends.warn_of_send_before_suspension()
             raise self._run.delivery.suspend()
         self._has_ended_call = True
         self._journal.record(response)

@@ -52,20 +52,17 @@ def _warn_of_cancelled(topic: str, messages: Sequence[OutgoingMessage], results:
     ]
     try:
         for job_id in () if has_warned(topic, _WARNING) else ids[:_LOOKUPS_MAX]:
-            if (yield from _find(topic, job_id)).state == "cancelled" and not (yield from _may_be_replay()):
+            if (yield from _find(topic, job_id)).state == "cancelled" and not _may_be_replay():
                 warn_once(topic, _WARNING, job_id, topic)
     except SimpulError as error:  # the key may lack the scope
         _log.debug("Cannot check how the jobs of %s with these ids have ended: %s", topic, error)
 
 
-def _may_be_replay() -> Flow[bool]:
-    """Before its first step, a run does not know whether its job has a journal."""
-    if (run := current_run()) is None:
-        return False
-    own = run.attempt.message
-    return own.attempt > 1 or (yield from _find(own.topic, own.id, own.subscription)).journal is not None
+def _may_be_replay() -> bool:
+    run = current_run()
+    return run is not None and (run.attempt.message.attempt > 1 or bool(run.attempt.message._delivery.has_journal))
 
 
-def _find(topic: str, job_id: str, subscription: str | None = None) -> Flow[Found]:
-    reply = yield call(FindRequest(topic=topic, subscription=subscription, id=job_id), is_optional=True)
+def _find(topic: str, job_id: str) -> Flow[Found]:
+    reply = yield call(FindRequest(topic=topic, id=job_id), is_optional=True)
     return msgspec.json.decode(reply.body, type=Found)

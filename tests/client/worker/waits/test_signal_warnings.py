@@ -4,7 +4,7 @@ import asyncio
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, RunningJob, TaskCall, current_job
+from simpul import AsyncSimpul, RunningJob
 from simpul.error import NoAnswer
 from simpul.queue.message import cancelled
 from simpul.testing import SimpulFixture
@@ -76,92 +76,3 @@ def test_fault_during_the_check_for_unread_signals_keeps_the_result(
     sp.drain()
     assert basket.result(0) == "tea"
     assert ("could not check for unreceived signals" in caplog.text) == (fault == "outage")
-
-
-@pytest.mark.parametrize("place", ["first", "after a step", "in a step", "after the last sleep"])
-@pytest.mark.parametrize("is_saga", [False, True])
-def test_send_is_refused_only_if_a_replay_would_repeat_it(sp: SimpulFixture, place: str, is_saga: bool) -> None:
-    basket = sp.enqueue("baskets", "fill", keep=3600)
-
-    def shop(job: RunningJob) -> None:
-        if place == "first":
-            basket.send("item")
-        if is_saga:
-            job.on_failure("refund", TaskCall("refund"))
-        job.step("open", int)
-        if place == "after a step":
-            basket.send("item")
-        if place == "in a step":
-            job.step("add", basket.send, "item")
-        job.sleep("pause", 60)
-        if place == "after the last sleep":
-            basket.send("item")
-
-    job = start(sp, shop)
-    sp.drain()
-    sp.advance(61)
-    sp.drain(retry=True)
-    refused = "delayed" if is_saga else "dead"
-    assert job.status().state == (refused if place in ("first", "after a step") else "done")
-
-    @sp.task("baskets")
-    def fill() -> None:
-        current_job().receive("item", timeout=0)
-        with pytest.raises(TimeoutError):
-            current_job().receive("item", timeout=0)
-
-    job.cancel()
-    sp.drain()
-    assert basket.status().state == "done"
-
-
-def test_async_send_before_a_wait_is_refused_in_the_replay(sp: SimpulFixture, asp: AsyncSimpul) -> None:
-    basket = sp.enqueue("baskets", "fill")
-
-    async def shop(job: RunningJob) -> None:
-        await asp.job("baskets", basket.id).send("item")
-        await job.await_signal("reply")
-
-    job = start(sp, shop, asp)
-    sp.drain()
-    job.signal("reply")
-    sp.drain(retry=True)
-    assert "'item' outside a step" in (job.status().error or "")
-
-
-def test_retry_of_a_job_without_a_wait_sends_again(sp: SimpulFixture) -> None:
-    basket = sp.enqueue("baskets", "fill")
-
-    def shop(job: RunningJob) -> None:
-        basket.send("item")
-        job.step("pay", int)
-        if job.attempt == 1:
-            raise ConnectionError
-
-    job = start(sp, shop)
-    sp.drain(retry=True)
-    assert job.status().state == "done"
-
-
-@pytest.mark.parametrize("is_in_step", [False, True])
-def test_send_before_a_suspended_backoff_warns_unless_it_is_in_a_step(
-    sp: SimpulFixture, caplog: Log, is_in_step: bool
-) -> None:
-    basket = sp.enqueue("baskets", "fill")
-
-    def pay() -> None:
-        raise ConnectionError
-
-    @sp.task(f"shop-{is_in_step}")  # the warning is logged once for each topic and task
-    def shop() -> None:
-        job = current_job()
-        if is_in_step:
-            job.step("add", basket.send, "item")
-        else:
-            basket.send("item")
-        job.retrying(backoff=3600).step("pay", pay)
-
-    job = shop.enqueue()
-    sp.drain()
-    assert job.status().state == "delayed"
-    assert ("has sent 'item' outside a step" in caplog.text) != is_in_step

@@ -1,6 +1,7 @@
 /** What a run of a job gets from its worker, and what it reports back. */
 
 import type { SimpulError } from "../../common/errors";
+import type { SendMemory } from "../../common/send-memory";
 import type { Hooks } from "../../tasks/hooks";
 import type { Handler, Message } from "../../tasks/message";
 import type { Transformer } from "../../tasks/transformer";
@@ -35,8 +36,10 @@ export interface RunOwner {
   onUnknownTask(error: Error): Promise<void>;
   /** Sets `misfit` of the run if this error of `refusalIn` would undo work. */
   onRefusal(error: Error): Promise<unknown> | undefined;
-  /** Rejects if a replay would repeat this `Job.send`, which is outside of steps. */
-  checkSend(name: string): Promise<void> | undefined;
+  /** Whether an earlier run may have stored something. */
+  readonly hasJournal: boolean;
+  /** Called before the run first sends something outside of steps. Undefined for a call of a bulk worker. */
+  rememberSends(): SentRecords | undefined;
   /** Warns of what the job has left unread. */
   onReturned(): Promise<void> | undefined;
   /** Whether the journal has said that the job, or one of its ancestors, holds a cleanup. */
@@ -46,6 +49,12 @@ export interface RunOwner {
   interrupt(reason: SimpulError): void;
   /** Stores the last progress, within a bounded time. Undefined if there is none to wait for. */
   flushProgress(): Promise<void> | undefined;
+}
+
+/** What a run must store of the messages that it has sent outside of steps. */
+export interface SentRecords extends SendMemory {
+  store(): Promise<void> | undefined;
+  storeAfterFailure(): Promise<void>;
 }
 
 /** The run has stopped without an outcome. With `postponeMs`, the worker has yet to end the delivery. */

@@ -18,7 +18,7 @@ import { BusyLocks } from "../waiting/busy-locks";
 import { Emitter } from "../streams/emitter";
 import { OpenScopes } from "./open-scopes";
 import { RunLocks } from "./run-locks";
-import type { RunOwner, RunSettings, Suspension } from "./run-owner";
+import type { RunOwner, RunSettings, SentRecords, Suspension } from "./run-owner";
 import { StreamFlusher } from "../streams/stream-flusher";
 import { settlementIn } from "./own-settlement";
 import type { Pitfalls } from "./pitfalls";
@@ -70,8 +70,8 @@ export class Run {
   lostRaces: LostRaces | undefined;
   /** The first refusal of a call that only other code can correct. It counts even if the function catches it. */
   mistake: Error | undefined;
-  /** The name of a numbered signal that it has sent outside of steps. */
-  unstoredSend: string | undefined;
+  /** Only if it has sent something outside of steps. */
+  sent: SentRecords | undefined;
   /** Only if the job has emitted, in this run or an earlier one. */
   emitter: Emitter | undefined;
   /** The timeouts of the running attempts that have one, in ms. */
@@ -111,7 +111,8 @@ export class Run {
       this.lastRefusal = { error, returnedCount: this.order.returnedCount };
       if (isMistake) this.mistake ??= error;
     };
-    this.root.beforeSend = (name) => (this.isOver || this.hasHandlerEnded ? undefined : owner.checkSend(name));
+    this.root.sendMemory = () =>
+      this.isOver || this.hasHandlerEnded || this.suspension ? undefined : (this.sent ??= owner.rememberSends());
     this.root.onCrash = (error) =>
       this.log.error(`${owner.label} has started code whose unhandled error ends the process: ${errorSummary(error)}`);
   }
@@ -201,6 +202,9 @@ export class Run {
       throw (this.owner.interruption ? undefined : this.storedFailures?.replacementFor(error)) ?? error;
     } finally {
       if (this.scopes.hasLeftWorkBehind) await this.scopes.outlastWorkOfSaga(this.rootWork);
+      const isRequeued = !isDone && (!this.suspension || this.suspension.postponeMs !== undefined);
+      if (this.sent && isRequeued) await this.sent.storeAfterFailure();
+      this.sent = undefined;
       this.rootWork = undefined;
       this.pitfalls = undefined;
       this.storedFailures = undefined;

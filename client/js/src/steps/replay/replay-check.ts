@@ -17,10 +17,6 @@ export class ReplayCheck {
     this.asked.add(name.toWellFormed());
   }
 
-  wasAsked(name: string): boolean {
-    return this.asked.has(name);
-  }
-
   onReturn(name: string): void {
     this.returned.add(name.toWellFormed());
   }

@@ -68,6 +68,8 @@ export class Journal {
   loadedAtMs = 0;
   /** Whether an earlier run has stored a nested step, or the ending of a step. */
   hasNestedSteps = false;
+  /** The replies to what earlier runs have sent outside of steps. */
+  sentRecords: unknown[] = [];
   readonly backlog = new Backlog();
   readonly notes = new StepNotes();
   private readonly steps = new Map<string, StoredStep>();
@@ -100,11 +102,6 @@ export class Journal {
 
   get earlierSteps(): Iterable<Step> {
     return [...this.steps.values()].filter((step) => !(this.concurrentWaits && isOpenPause(step)));
-  }
-
-  /** The name of the last sleep, wait or call of children that an earlier run has stored outside of steps. */
-  get lastPause(): string | undefined {
-    return [...this.steps.values()].findLast((step) => kindOf(step) !== "step" && !step.nested)?.name;
   }
 
   /** Whether an earlier run has started this sleep, or the timeout of this wait. */
@@ -268,6 +265,14 @@ export class Journal {
     });
   }
 
+  /** Stores a record of replies, which is no step. Null records that replies are missing. */
+  async storeSent(replies: object | null): Promise<void> {
+    const request = { receipt: this.owner.message.receipt, name: newRequestId(), result: replies, sent: true };
+    await this.writeInOrder(() => this.requests.post("/queue/step", request)).catch((error: unknown) => {
+      throw this.onWriteFailed(error, "sent messages");
+    });
+  }
+
   /** Returns the step that is over, which may be one of `calls`. Otherwise the delivery has ended. */
   async suspend(pause: Pause, calls: OpenCall[] | undefined, prefer: string | undefined): Promise<Step | undefined> {
     const others = calls?.map((call) => ({ ...call, nested: this.nestedMark(call.name) }));
@@ -349,6 +354,7 @@ export class Journal {
       this.backlog.onLoaded(response);
       this.size.onLoaded(response);
       this.loadedAtMs = now_ms;
+      this.sentRecords = response.sent?.map(({ replies }) => replies) ?? [];
       this.cleanups = cleanups;
       this.owner.isInSaga = response.in_saga ?? false;
       const holdsCleanup = cleanups.some(({ released }) => !released);

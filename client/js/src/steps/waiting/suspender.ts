@@ -18,6 +18,8 @@ export class Suspender {
   /** Returns the outcome of one of the run's open `pauses`, which include `first`. Otherwise it suspends the run. */
   async suspend(first: Pause, pauses: Pause[], prefer: string | undefined): Promise<Step | undefined> {
     await this.run.lostRaces?.storeSuspicions();
+    const remembering = this.run.sent?.store();
+    if (remembering) await remembering;
     if (this.needsNewRun(pauses)) {
       this.run.requeue();
       return undefined;
@@ -33,7 +35,6 @@ export class Suspender {
     }
     if (pauses.every(awaitsOnlySignal)) this.warnOfAbandonedStep();
     this.warnOfUnacquiredLock();
-    this.warnOfUnstoredSend();
     this.run.suspend({});
     return undefined;
   }
@@ -52,17 +53,6 @@ export class Suspender {
       "unacquired lock",
       `is suspended while a branch still acquires the lock "${unacquiredLock}". That branch continues only when ` +
         "another call wakes the job. Take the lock inside a step.",
-    );
-  }
-
-  /** `refuseRepeatedSend` cannot recognize a replay that follows a backoff, or a pause that began before the send. */
-  private warnOfUnstoredSend(): void {
-    const { unstoredSend } = this.run;
-    if (unstoredSend === undefined) return;
-    this.warn(
-      "unstored send",
-      `has sent "${unstoredSend}" outside a step and is now suspended, so its replay will send that signal again, ` +
-        "or fail. Call send() inside a step.",
     );
   }
 

@@ -1,0 +1,104 @@
+/**
+ * Publishes and signals as a client makes them: outside of a job's steps, a replay gets the earlier reply.
+ * Headers, delays and priorities do not identify a message, because they may differ in each run.
+ */
+
+import { SimpulError } from "../common/errors";
+import { parseJson, stringifyJson } from "../common/large-integers";
+import { currentScope, isInStep, type Scope } from "../common/scope";
+import type { Send, SendMemory, SendReply } from "../common/send-memory";
+import type { Enqueued, Outgoing } from "../queue/outgoing";
+import { isIdTaken } from "../tasks/taken-ids";
+import type { Context } from "./context";
+import { currentFamilyJob } from "./family-job";
+
+/** @internal */
+export function publishOnce({ publishers }: Context, topic: string, message: Outgoing): Promise<Enqueued> {
+  const memory = memoryOutsideSteps();
+  const familyJob = currentFamilyJob();
+  const publish = () => publishers.publish(topic, message, familyJob);
+  if (!memory) return publish();
+  return remembered(memory, topic, [message], async () => [await publish()]).then(([result]) => result!);
+}
+
+/** @internal */
+export function publishManyOnce({ publishers }: Context, topic: string, messages: Outgoing[]): Promise<Enqueued[]> {
+  const memory = memoryOutsideSteps();
+  const familyJob = currentFamilyJob();
+  if (!memory) return publishers.publishMany(topic, messages, familyJob);
+  return remembered(memory, topic, messages, async (missing) => {
+    const unsent = missing.map((position) => messages[position]!);
+    try {
+      return await publishers.publishMany(topic, unsent, familyJob);
+    } catch (error) {
+      if (error instanceof SimpulError) Object.assign(error.fields, { index: missing[error.fields.index as number] });
+      throw error;
+    }
+  });
+}
+
+/** @internal A retry may repeat a signal that is not `numbered`, because its job keeps only the first. */
+export async function signalOnce(
+  identityOf: () => unknown,
+  { numbered }: { numbered: boolean },
+  post: () => Promise<boolean>,
+): Promise<boolean> {
+  const memory = memoryOutsideSteps();
+  if (!memory) return await post();
+  const identity = stringifyJson(["signal", numbered, identityOf()]);
+  const [isStored] = await memory.once([{ identity, hasOwnId: !numbered, outlastsFailure: numbered }], async () => [
+    await post(),
+  ]);
+  return isStored === true;
+}
+
+/** @internal Call this when a job turns out to have no result. */
+export function onJobFailed(topic: string, id: string): void {
+  memoryOf(currentScope())?.onJobLost(topic, id);
+}
+
+/** @internal A cancel inside a step is not repeated, so it must not lead to a new job. */
+export function onJobCancelled(topic: string, id: string): void {
+  if (!isInStep()) onJobFailed(topic, id);
+}
+
+function memoryOf(scope: Scope | undefined): SendMemory | undefined {
+  return scope?.path.at(-1)!.sendMemory?.();
+}
+
+/** A replay skips a step anyway. */
+function memoryOutsideSteps(): SendMemory | undefined {
+  const scope = currentScope();
+  return scope?.path.some(({ kind }) => kind === "step") ? undefined : memoryOf(scope);
+}
+
+async function remembered(
+  memory: SendMemory,
+  topic: string,
+  messages: Outgoing[],
+  publish: (missing: number[]) => Promise<Enqueued[]>,
+): Promise<Enqueued[]> {
+  const published = new Map<number, Enqueued>();
+  const sends = messages.map((message) => sendOf(topic, message));
+  const replies = await memory.once(sends, async (missing) => {
+    const results = await publish(missing);
+    results.forEach((result, at) => published.set(missing[at]!, result));
+    return results.map((result) => (isIdTaken(topic, result) ? undefined : replyOf(result)));
+  });
+  return replies.map((reply, position) => published.get(position) ?? resultIn(reply as string | [string, boolean]));
+}
+
+function sendOf(topic: string, { id, json }: Outgoing): Send {
+  const { key, data } = parseJson(json) as { key?: string; data: unknown };
+  return { identity: stringifyJson(["publish", topic, id, key, data]), hasOwnId: id !== undefined, topic };
+}
+
+function replyOf({ id, duplicate, dead }: Enqueued): SendReply {
+  return duplicate ? [id, dead === true] : id;
+}
+
+function resultIn(reply: string | [string, boolean]): Enqueued {
+  if (typeof reply === "string") return { id: reply, duplicate: false };
+  const [id, isDead] = reply;
+  return isDead ? { id, duplicate: true, dead: true } : { id, duplicate: true };
+}

@@ -1,0 +1,187 @@
+"""Remembers what a job enqueues, publishes and signals outside of steps, so that a replay does not send it again.
+
+A message is identified by its target, its content and its occurrence among equal ones. Its reply is stored in a sent
+record of the journal before the job's next call. If the run fails first, only the replies of `Job.send` are stored: the
+job may have rolled back the work that a message announces, so its retry must publish again.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import threading
+from base64 import urlsafe_b64encode
+from collections import Counter, defaultdict, deque
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager, suppress
+from typing import Any, NamedTuple
+
+import msgspec
+
+from simpul.api_types import SENT_RECORDS_BYTES_MAX, RunJournal, StepRequest, StepsRequest
+from simpul.error import SimpulError
+from simpul.errors import ReceiptExpired
+from simpul.queue.settling import delivery_of
+from simpul.steps.effects import Pending, Start, Wait
+from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.run import Run
+from simpul.steps.lifecycle.run_states import Status
+from simpul.steps.storage.writer import StepWriter
+from simpul.transport.call import Flow, call
+from simpul.transport.request_id import new_request_id
+
+Reply = Any
+"""Any JSON but null. In a record, null voids the reply that an earlier record has under the same key."""
+JobAddress = tuple[str, str]
+"""A topic and an id."""
+
+_DIGEST_CHARS = 11
+_KEY_OVERHEAD_BYTES = len('"":,')
+_AFTER_FAILURE = Activity("sent messages", "record", None)
+_TOO_MANY = (
+    "an earlier run has sent more messages outside of steps than its journal can remember, so this run may repeat "
+    "some. Send them inside a step, or give each an id. Either sends the forgotten ones of this job again"
+)
+
+
+class Entry(NamedTuple):
+    key: str
+    """The digest of a message, followed by the number of its occurrence unless it is the first."""
+    reply: Reply
+
+
+def digest_of(*content: object) -> str:
+    return urlsafe_b64encode(hashlib.sha256(msgspec.json.encode(content)).digest())[:_DIGEST_CHARS].decode()
+
+
+class SentMessages:
+    def __init__(self, run: Run, writer: StepWriter) -> None:
+        self.is_loaded = not run.attempt.message._delivery.has_journal
+        """Whether the records of all earlier runs are known."""
+        self._run = run
+        self._writer = writer
+        self._lock = threading.Lock()
+        self._earlier: dict[str, deque[Entry]] = {}
+        """By digest, the replies of earlier runs that this one has not returned yet."""
+        self._are_earlier_incomplete = False
+        self._occurrences = Counter[str]()
+        self._keys_of_jobs: dict[JobAddress, str] = {}
+        self._unstored: dict[str, Reply] = {}
+        self._unstored_bytes = 0
+        self._after_failure: dict[str, Reply] = {}
+        """What is stored instead of `_unstored` if the run fails before its next call."""
+        self._sends_in_flight: set[object] = set()
+        self._writes_in_flight: set[object] = set()
+
+    # -- earlier runs
+
+    def on_loaded(self, stored: RunJournal) -> None:
+        records = [msgspec.json.decode(record.replies) for record in stored.sent or ()]
+        replies = {key: reply for record in records if record for key, reply in record.items()}
+        with self._lock:
+            if self.is_loaded:
+                return
+            earlier: dict[str, deque[Entry]] = defaultdict(deque)
+            for key, reply in replies.items():
+                digest, occurrence = key[:_DIGEST_CHARS], int(key[_DIGEST_CHARS:] or 1)
+                self._occurrences[digest] = max(self._occurrences[digest], occurrence)
+                if reply is not None:
+                    earlier[digest].append(Entry(key, reply))
+            self._earlier, self._are_earlier_incomplete, self.is_loaded = earlier, None in records, True
+
+    def load(self, load_journal: Flow[None] | None) -> Flow[None]:
+        """A blocking call cannot await an async worker's `load_journal`, so it reads the records through its client."""
+        try:
+            if load_journal is not None:
+                yield from load_journal
+            else:
+                reply = yield call(StepsRequest(scoped=True, **delivery_of(self._run.attempt.message)))
+                self.on_loaded(msgspec.json.decode(reply.body, type=RunJournal))
+        except SimpulError as error:
+            # A job that has acknowledged its message itself has no replay. Another client may lead to another cluster.
+            if error.retry != "no" or (load_journal is not None and isinstance(error, ReceiptExpired)):
+                raise
+
+    def earlier_reply(self, digest: str, *, has_own_id: bool) -> Entry | None:
+        """Takes the next reply for such a message. Raises Misfit if nobody can know whether it was sent."""
+        with self._lock:
+            if entries := self._earlier.get(digest):
+                return entries.popleft()
+        if self._are_earlier_incomplete and not has_own_id:
+            raise self._run.postpone_misfit(_TOO_MANY, ())
+        return None
+
+    # -- this run
+
+    @contextmanager
+    def sending(self) -> Iterator[None]:
+        """The job's next call waits until this block has ended."""
+        token = object()
+        self._sends_in_flight.add(token)
+        try:
+            yield
+        finally:
+            self._sends_in_flight.discard(token)
+            self._run.waiters.notify()
+
+    def remember(self, digest: str, reply: Reply, *, outlasts_failure: bool) -> str | None:
+        """Returns the key of the reply, or None if there is no room for it."""
+        with self._lock:
+            if self._unstored_bytes >= SENT_RECORDS_BYTES_MAX:
+                return None
+            self._occurrences[digest] = occurrence = self._occurrences[digest] + 1
+            key = digest if occurrence == 1 else f"{digest}{occurrence}"
+            self._unstored[key] = reply
+            self._unstored_bytes += len(key) + len(msgspec.json.encode(reply)) + _KEY_OVERHEAD_BYTES
+        if outlasts_failure:
+            self._store_if_run_fails(key, reply)
+        return key
+
+    def on_enqueued(self, key: str, jobs: Iterable[JobAddress]) -> None:
+        self._keys_of_jobs.update(dict.fromkeys(jobs, key))
+
+    def on_job_lost(self, job: JobAddress) -> None:
+        """The job will have no result. If this run fails before its next call, its retry needs a new job."""
+        if (key := self._keys_of_jobs.get(job)) is not None:
+            self._store_if_run_fails(key, None)
+
+    def store(self) -> Flow[None]:
+        """Call this before each call of the job, and before a suspension."""
+        if sends := self._sends_in_flight.copy():
+            yield Wait(self._run.waiters, lambda: sends.isdisjoint(self._sends_in_flight), self._run.patience_s)
+        if self._unstored or self._after_failure:
+            with self._lock:
+                replies, is_too_large = self._unstored, self._unstored_bytes >= SENT_RECORDS_BYTES_MAX
+                self._unstored, self._after_failure, self._unstored_bytes = {}, {}, 0
+            if replies:
+                yield from self._write(None if is_too_large else replies)
+        if self._writes_in_flight:
+            yield Wait(self._run.waiters, lambda: not self._writes_in_flight)
+
+    def _store_if_run_fails(self, key: str, reply: Reply) -> None:
+        self._after_failure[key] = reply
+        self._run.last_requests[_AFTER_FAILURE] = self._store_after_failure
+
+    def _store_after_failure(self) -> Flow[None]:
+        run = self._run
+        has_failed = run.function_error is not None and run.delivery.status is not Status.SUSPENDED
+        if has_failed and self._after_failure and not run.attempt.message.is_settled:
+            with suppress(SimpulError):  # the nack reports a lost delivery or an outage
+                yield from self._write(self._after_failure)
+
+    def _write(self, replies: dict[str, Reply] | None) -> Flow[None]:
+        """The write continues if the caller is cancelled. None records that replies are missing."""
+        result = msgspec.Raw(msgspec.json.encode(replies))
+        request = StepRequest(name=new_request_id(), result=result, sent=True, **delivery_of(self._run.attempt.message))
+        outcome: Pending[object] = Pending()
+        self._writes_in_flight.add(outcome)
+
+        def send() -> Flow[None]:
+            try:
+                outcome.set((yield from self._writer.write(call(request), "sent messages cannot be stored")))
+            except BaseException as error:
+                outcome.set(error)
+            self._writes_in_flight.discard(outcome)
+            self._run.waiters.notify()
+
+        yield Start(self._run.client, send())
+        yield outcome

@@ -1,0 +1,135 @@
+"""Publishes, batches and signals as a client makes them: outside of a job's steps, a replay gets the earlier reply.
+
+Headers, delays and priorities do not identify a message, because they may differ in each run.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import AbstractContextManager, nullcontext
+
+from simpul.api_types import OutgoingMessage
+from simpul.queue.message import Source
+from simpul.queue.publishing import Published
+from simpul.steps.lifecycle.activities import enclosing_steps
+from simpul.steps.replay.sent_messages import Reply, SentMessages, digest_of
+from simpul.steps.running_job import loaded_sent_messages, sent_messages_of_job
+from simpul.tasks import jobs
+from simpul.tasks.runtime_client import RuntimeClient
+from simpul.transport.call import Flow
+
+
+class Publishing:
+    """The messages of one call. The caller publishes those that are `missing` in the block `in_flight`, and passes
+    their results to `complete`.
+    """
+
+    def __init__(
+        self, sent: SentMessages | None, topic: str, messages: Sequence[OutgoingMessage], *, has_random_ids: bool
+    ) -> None:
+        self._sent = sent
+        self._topic = topic
+        self._results: dict[int, Published] = {}
+        self._digests: dict[int, str] = {}
+        """Of the missing messages, by their positions."""
+        for position, message in enumerate(messages):
+            own_id = None if has_random_ids else message.id
+            digest = digest_of("publish", topic, own_id, message.key, message.data) if sent else ""
+            if sent and (earlier := sent.earlier_reply(digest, has_own_id=own_id is not None)):
+                self._results[position] = result = _published_in(earlier.reply)
+                sent.on_enqueued(earlier.key, [(topic, result.id)])
+            else:
+                self._digests[position] = digest
+        self.missing = [messages[position] for position in self._digests]
+
+    def in_flight(self) -> AbstractContextManager[None]:
+        return self._sent.sending() if self._sent and self.missing else nullcontext()
+
+    def complete(self, results: Sequence[Published]) -> list[Published]:
+        """Returns the results of all messages."""
+        sent = self._sent
+        for (position, digest), result in zip(self._digests.items(), results, strict=True):
+            self._results[position] = result
+            if sent and (key := sent.remember(digest, _reply_of(result), outlasts_failure=False)):
+                sent.on_enqueued(key, [(self._topic, result.id)])
+        return [self._results[position] for position in range(len(self._results))]
+
+
+def begin_publishing(
+    client: RuntimeClient, topic: str, messages: Sequence[OutgoingMessage], *, has_random_ids: bool = False
+) -> Flow[Publishing]:
+    """With `has_random_ids`, the ids do not identify the messages."""
+    return Publishing((yield from loaded_sent_messages(client)), topic, messages, has_random_ids=has_random_ids)
+
+
+def batch_once(
+    client: RuntimeClient,
+    topic: str,
+    id: str | None,
+    messages: Sequence[OutgoingMessage],
+    create: Flow[jobs.CreatedBatch],
+) -> Flow[jobs.CreatedBatch]:
+    """Remembers a batch as a whole. The first message is its final job, and the others may have any order."""
+    then, *members = messages
+    sent = yield from loaded_sent_messages(client)
+    if sent is None:
+        return (yield from create)
+    digests = [digest_of(message.id, message.key, message.data) for message in members]
+    order = sorted(range(len(members)), key=digests.__getitem__)
+    digest = digest_of("batch", topic, id, then.id, then.key, then.data, sorted(digests))
+    key: str | None
+    if earlier := sent.earlier_reply(digest, has_own_id=id is not None):
+        key, (batch_id, then_id, replies) = earlier
+        results = [_published_in(reply) for _, reply in sorted(zip(order, replies, strict=True))]
+        batch = jobs.CreatedBatch(batch_id, results, then_id, [])
+    else:
+        with sent.sending():
+            batch = yield from create
+            replies = [_reply_of(batch.members[position]) for position in order]
+            key = sent.remember(digest, [batch.id, batch.then_id, replies], outlasts_failure=False)
+    if key is not None:
+        sent.on_enqueued(key, [(topic, batch.then_id), *((topic, member.id) for member in batch.members)])
+    return batch
+
+
+def signal_once(
+    client: RuntimeClient, source: Source, job_id: str, name: str, data: object, *, numbered: bool
+) -> Flow[bool]:
+    """A retry may repeat a signal that is not `numbered`, because its job keeps only the first."""
+    request = jobs.signal_request(source, job_id, name, data, numbered=numbered)
+    signal = jobs.send_signal(source, request)
+    sent = yield from loaded_sent_messages(client)
+    if sent is None:
+        return (yield from signal)
+    digest = digest_of(
+        "send" if numbered else "signal", source.name, source.subscription, job_id, request.name, request.data
+    )
+    if earlier := sent.earlier_reply(digest, has_own_id=not numbered):
+        return bool(earlier.reply)
+    with sent.sending():
+        is_stored = yield from signal
+        sent.remember(digest, is_stored, outlasts_failure=numbered)
+    return is_stored
+
+
+def on_job_failed(topic: str, job_id: str) -> None:
+    """Call this when a job turns out to have no result."""
+    if sent := sent_messages_of_job():
+        sent.on_job_lost((topic, job_id))
+
+
+def on_job_cancelled(topic: str, job_id: str) -> None:
+    """A cancel inside a step is not repeated, so it must not lead to a new job."""
+    if not enclosing_steps.get():
+        on_job_failed(topic, job_id)
+
+
+def _reply_of(result: Published) -> Reply:
+    return [result.id, result.dead] if result.duplicate else result.id
+
+
+def _published_in(reply: Reply) -> Published:
+    if isinstance(reply, str):
+        return Published(reply, duplicate=False)
+    message_id, is_dead = reply
+    return Published(message_id, duplicate=True, dead=is_dead)
