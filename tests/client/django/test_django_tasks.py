@@ -128,6 +128,39 @@ def test_task_with_an_unknown_argument_or_a_refused_call_waits_and_does_not_fini
     assert output.split() == ["READY", "READY", "FAILED", "new_argument"]
 
 
+WELCOME = """
+from django_tasks import task
+from simpul import current_job
+
+@task
+def mail(to): print("mail", to)
+
+@task
+def welcome():
+    print(mail.enqueue("ada").id)
+    current_job().wait_for("confirmed")
+"""
+REPLAY = f"""{SETUP}
+import shop
+
+with SimpulFixture(url, timeout={DEADLINE_S}) as simpul:
+    result = shop.welcome.enqueue()
+    simpul.drain()
+    simpul.job(prefix + ":default", result.id).signal("confirmed")
+    simpul.drain()
+"""
+
+
+@pytest.mark.slow
+def test_replay_of_a_task_does_not_enqueue_another_task_again(
+    urls: list[str], name: Callable[[], str], tmp_path: Path
+) -> None:
+    (tmp_path / "shop.py").write_text(WELCOME)
+    command = [sys.executable, "-c", REPLAY, urls[0], name()]
+    first_id, *rest = subprocess.check_output(command, cwd=tmp_path, text=True, timeout=START_MOST_S).splitlines()
+    assert rest == ["mail ada", first_id]
+
+
 SHARED_POOL = """
 import functools
 shared_client = functools.cache(Redis.from_url)
