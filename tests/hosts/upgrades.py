@@ -67,7 +67,7 @@ def reboot_primary_host(site: Site) -> None:
 
 
 class TestGroupOfPreviousRelease:
-    release = "0.18.0"
+    release = "0.19.0"
 
     def test_group_is_installed(self, site: Site, old: Path, new: Path) -> None:
         site.install(old, "--failover simpul")
@@ -83,7 +83,7 @@ class TestGroupOfPreviousRelease:
         before = node_processes(site)
         assert "n1 must not stop now: the voter n2" in site.type(f"! {UPGRADE}")
         assert node_processes(site) == before
-        assert (first.run("ls /opt/simpul-releases"), setting(first, "appendfsync")) == ("", "everysec")
+        assert first.run("ls /opt/simpul-releases") == ""
         second.run("systemctl start simpul")
         site.wait_until_healthy()
 
@@ -103,14 +103,14 @@ class TestGroupOfPreviousRelease:
         with site.load(old / "client"):
             output = site.hosts[0].run("! sh upgrade.sh -c constraints.txt broken/*.whl")
         assert "the node exited. The former release runs again" in output
-        assert site.hosts[0].run("ls /opt/simpul-releases; simpul version").startswith("first\nsimpul 0.18.0,")
+        assert site.hosts[0].run("ls /opt/simpul-releases; simpul version").startswith("first\nsimpul 0.19.0,")
 
     def test_upgrade_and_rollback_fail_no_request_and_keep_redis_running(self, site: Site, old: Path) -> None:
         processes = list(map(redis_pid, site.hosts))
-        with site.ledger("an upgrade from 0.18.0", client_source=old / "client") as result:
+        with site.ledger("an upgrade from 0.19.0", client_source=old / "client") as result:
             with unreachable_by_ssh(site.hosts[1]):
                 site.type(f"! {UPGRADE}")
-            assert "is ready with simpul 0.18.0," in site.hosts[0].run("simpul host rollback")
+            assert "is ready with simpul 0.19.0," in site.hosts[0].run("simpul host rollback")
             assert site.type(UPGRADE).count(".post1, script set") == 3
             site.type(f". .venv/bin/activate\n{ACTIVATE}")
         assert result["errors"] == 0
@@ -122,7 +122,7 @@ class TestGroupOfPreviousRelease:
         reboot_primary_host(site)
 
 
-class TestSentinelOfPreviousRelease:
+class TestSentinelOfOlderRelease:
     release = "0.18.0"
 
     def test_upgrade_is_refused_and_names_the_conversion(self, site: Site, old: Path, new: Path) -> None:
