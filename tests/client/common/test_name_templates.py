@@ -7,6 +7,7 @@ from decimal import Decimal
 from enum import Enum, IntEnum
 from functools import cached_property
 from pathlib import PurePosixPath
+from types import SimpleNamespace
 from typing import NamedTuple
 from uuid import UUID
 from zoneinfo import ZoneInfo
@@ -224,6 +225,27 @@ def test_results_with_long_or_odd_keys_and_tags_are_cached(sp: Simpul, name) -> 
     assert [length(text) for text in texts * 2] == [3, 2000] * 2
     assert asked == texts
     assert [sp.invalidate(tag=f"{prefix}:{text}") for text in texts] == [1, 1]
+
+
+def test_cached_has_a_key_of_its_own_for_each_none_on_the_path_of_a_field(sp: Simpul, name) -> None:
+    prefix, asked = name(), []
+
+    @sp.cached(prefix + ":{user.team[id]}", ttl=60, tags=[prefix + ":{user.team[id]}", prefix])
+    def menu(user) -> int:
+        asked.append(user)
+        return len(asked)
+
+    teams = [None, {"id": None}, {"id": "%Absent1"}]
+    users = [None, *(SimpleNamespace(team=team) for team in teams)]
+    assert [menu(user) for user in users * 2] == [1, 2, 3, 4] * 2
+    assert (menu.invalidate(None), sp.invalidate(tag=prefix)) == (1, 3)
+    with pytest.raises(AttributeError, match="team"):
+        menu(SimpleNamespace())
+
+
+def test_name_of_a_lock_raises_for_an_attribute_of_none() -> None:
+    with pytest.raises(AttributeError, match="id"):
+        NameTemplate("user:{user.id}", lambda user: None).fill((None,), {})
 
 
 def test_the_name_of_a_lock_is_that_of_an_f_string_in_every_process(rows) -> None:
