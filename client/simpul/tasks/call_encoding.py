@@ -10,13 +10,19 @@ import operator
 from collections.abc import Callable
 from contextlib import suppress
 from copy import deepcopy
+from decimal import Decimal
 from typing import Any, Protocol
+from uuid import UUID
 
 import msgspec
 
-from simpul.common.payload import decode, encode, plain
+from simpul.common.payload import decode, encode, plain, to_json
 from simpul.common.payload.parts import shape_of
+from simpul.common.payload.standard_types import SETS
 from simpul.common.payload.values import Packed, is_plain_json, is_plain_with_tuples
+
+_HASHED_ALIKE = frozenset({int, float, bool, Decimal, UUID})
+"""A set of these has the same order in every process."""
 
 
 class Call(Protocol):
@@ -32,12 +38,14 @@ class CallEncoding:
         """`pack_again` checks and encodes the call after an edit. A call that is published at once is not editable."""
         self.packed = packed
         self.pack_again = pack_again
-        self._parts = _parts_of(call)
-        has_contents = is_editable and any(map(_is_mutable, self._parts))
+        self._parts = _parts_of(call) if is_editable else None
+        has_contents = any(map(_is_mutable, self._parts or ()))
         self._contents = encode(call, has_notes=True) if has_contents else None
         """Shows an edit inside an argument. It can differ from `packed`, for example in the order of a set."""
 
     def is_current(self, call: Call) -> bool:
+        if self._parts is None:
+            return True
         parts = _parts_of(call)
         if len(parts) != len(self._parts) or not all(map(operator.is_, parts, self._parts)):
             return False
@@ -65,4 +73,19 @@ def own_copy(value: Any, raw: msgspec.Raw, read_as_worker: Callable[[], Any]) ->
         return read_as_worker()
     with suppress(Exception):  # a class of the program may raise anything
         return deepcopy(value)
+    return value
+
+
+def with_sorted_sets(value: Any) -> Any:
+    """A value with the same JSON, whose sets outside of records have the same order in every process.
+
+    A replay recognizes the calls of its children and cleanups by their JSON.
+    """
+    kind = type(value)
+    if kind is dict:
+        return {key: with_sorted_sets(item) for key, item in value.items()}
+    if kind in (list, tuple):
+        return list(map(with_sorted_sets, value))
+    if kind in SETS and not _HASHED_ALIKE.issuperset(map(type, value)):
+        return sorted(map(with_sorted_sets, value), key=to_json)
     return value

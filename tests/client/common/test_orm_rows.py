@@ -130,6 +130,13 @@ def cached_as(sp: Simpul, key: str, kind: Any, compute: Callable[[], Any]) -> An
 
 
 @SHAPES
+def test_unset_fields_of_a_row_stay_unset_so_that_an_update_clears_nothing(kind, wrap, unwrap) -> None:
+    packed = pack(wrap(Product(id=1, price=PRICE)), kind, "row", "job")
+    copy = unwrap(unpack(packed.json, kind, packed.notes, "row"))
+    assert copy.model_dump(exclude_unset=True) == {"id": 1, "price": PRICE}
+
+
+@SHAPES
 def test_cache_hit_of_a_row_equals_the_miss(sp, name, session, caplog, *, kind, wrap, unwrap) -> None:
     product = cached_as(sp, name(), kind, lambda: wrap(session.get(Product, 1)))
     miss, hit = unwrap(product()), unwrap(product())

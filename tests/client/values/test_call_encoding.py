@@ -1,6 +1,7 @@
 """A call is encoded when it is made, and again after an edit of the call itself."""
 
 import copy
+import json
 import pickle
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -176,3 +177,9 @@ def test_call_whose_task_is_edited_is_not_checked_against_the_old_task() -> None
     call = task_of(int).call([1], {})
     call.task, call.args = "show", ["a", "b", "c"]
     assert json_of(call) == b'{"task":"show","args":["a","b","c"],"kwargs":{}}'
+
+
+def test_sets_in_a_call_have_the_same_order_in_every_process() -> None:
+    names = [f"name{number:02}" for number in range(30)]
+    call = task_of(dict[str, set[str]]).call([{"names": set(names)}], {})
+    assert json.loads(json_of(call))["args"] == [{"names": names}]

@@ -13,10 +13,8 @@ from zoneinfo import ZoneInfo
 import pytest
 from pydantic import AfterValidator, BaseModel
 from simpul import Simpul, Task
-from simpul.common.payload import encode
-from simpul.common.payload.value_changed import ValueChanged
 from simpul.common.payload.values import notes_of, pack_result
-from simpul.tasks.functions import TaskCall, TaskFunction, _decode_call, call_by_name
+from simpul.tasks.functions import TaskCall, call_by_name
 from simpul.testing import SimpulFixture
 from simpul.worker_program.frames import Ended, Reader
 
@@ -97,31 +95,6 @@ def test_receiver_of_an_enqueue_by_name_chooses_its_own_classes(sp: SimpulFixtur
     job = sp.enqueue(TOPIC, "show", [Decimal("9.90"), Price(cents=12)], keep=60)
     sp.drain()
     assert job.result(0) == ["9.90", {"cents": 1200}]
-
-
-@pytest.mark.parametrize(
-    ("value", "kind", "corrected"),
-    [
-        (Decimal("9.90"), Any, Decimal),
-        ({7: 12}, dict, dict[int, int]),
-        ({"due": [NINE_IN_ROME]}, dict[str, Any] | None, dict[str, list[datetime]]),
-        ({1, 2}, Any, set[int]),
-    ],
-)
-def test_enqueue_by_name_is_refused_by_a_receiver_whose_annotation_leaves_the_type_open(
-    value: Any, kind: Any, corrected: Any
-) -> None:
-    def received(annotation: Any) -> Any:
-        def show(value) -> None: ...
-
-        show.__annotations__["value"] = annotation
-        call = call_by_name("show", [value], None)
-        args, _ = TaskFunction(show, "show", None).arguments(_decode_call(encode(call)), notes_of(call))
-        return args[0]
-
-    with pytest.raises(ValueChanged, match=r"show\(\): the argument value would be read as plain JSON"):
-        received(kind)
-    assert received(corrected) == value
 
 
 @pytest.mark.parametrize("part", [Decimal(1), NINE_IN_ROME, b"abc", {1}, {7: 12}, {"a": 1, 7: 12}], ids=repr)

@@ -271,20 +271,36 @@ class Report(BaseModel):
     _tenant: str = "public"
     _colour: Colour | None = None
     _slug: str = ""
+    _total: Any = None
+    _pin: int = 0
+    _rows: list[int]
+    _loaded_at: datetime
     _connection: object = PrivateAttr(default_factory=object)
 
     def model_post_init(self, _: Any) -> None:
         self._slug = self.title.lower()
 
 
-@pytest.mark.parametrize(("name", "value"), [("_tenant", "acme"), ("_colour", Colour.RED)])
+@pytest.mark.parametrize(
+    ("name", "value"), [("_tenant", "acme"), ("_colour", Colour.RED), ("_pin", 1234), ("_rows", [1234])]
+)
 def test_changed_private_attribute_raises_when_read_also_after_another_trip(name: str, value: Any) -> None:
     report = Report(title="Sales")
     setattr(report, name, value)
     (copy,) = round_trip(round_trip([report], list[Report]), list[Report])
-    with pytest.raises(AttributeError, match=name) as raised:
+    with pytest.raises(AttributeError, match=rf"{name} was not stored.* functools\.cached_property") as raised:
         getattr(copy, name)
     assert is_value_refusal(raised.value)
+    assert b"1234" not in bytes(pack(report, Report, "value").notes)
+
+
+@pytest.mark.parametrize("name", ["_total", "_loaded_at"], ids=["with a default", "without one"])
+@pytest.mark.parametrize("value", [None, True, 2**70, 0.5, Decimal("9.90"), date.min, REPEATED_HOUR.replace(fold=1)])
+def test_private_number_or_time_travels(name: str, value: Any) -> None:
+    report = Report(title="Sales")
+    setattr(report, name, value)
+    unchanged, copy = round_trip([Report(title="Costs"), report], list[Report])
+    assert (repr(getattr(copy, name)), unchanged._total) == (repr(value), None)
 
 
 def test_private_attribute_that_the_copy_builds_itself_is_readable() -> None:
@@ -388,3 +404,30 @@ def test_notes_reach_only_the_fields_of_a_value() -> None:
         b'{"unknown":1,"absent":["__class__"],"fields":[["__class__",{"lost":true}]],"items":{"usual":{"lost":true}}}'
     )
     assert unpack(b'{"credit":1}', Account, notes, "value") == Account(credit=1)
+
+
+def test_rows_that_differ_in_their_zones_fields_and_classes_keep_their_own_notes() -> None:
+    times = [EVE_OF_SUMMER_TIME, REPEATED_HOUR.replace(fold=1), REPEATED_HOUR.astimezone(UTC), None] * 5
+    meetings = [at and Meeting(at=at) for at in times]
+    patches = [Patch.model_validate({f"extra{row % 3}": row} if row % 2 else {"name": "Ada"}) for row in range(20)]
+    rows = [{"from": at, "to": None} for at in times]
+    value = (meetings, patches, rows)
+    copy = round_trip(value, tuple[list[Meeting | None], list[Patch], list[dict[str, datetime | None]]])
+    assert repr((copy[0], copy[2])).replace("TzInfo(0)", "datetime.timezone.utc") == repr((meetings, rows))
+    assert [patch.model_fields_set for patch in copy[1]] == [patch.model_fields_set for patch in patches]
+
+
+@pytest.mark.parametrize(
+    ("kind", "usual", "odd", "change"),
+    [
+        (Price, Price(cents=0), Price(cents=1), r"value\[17\]\.cents would arrive with another value"),
+        (Account, Account(), FrozenAccount(), r"value\[17\] would arrive as Account instead of FrozenAccount"),
+        (dict[str, Any], {"a": [1]}, {"a": [Decimal(1)]}, r"value\[17\]\['a'\]\[0\] would arrive as str"),
+    ],
+)
+def test_one_changed_row_among_many_is_named_and_refused(kind: Any, usual: Any, odd: Any, change: str) -> None:
+    packed = pack([usual] * 17 + [odd] + [usual] * 2, list[kind], "value")
+    with pytest.raises(TypeError, match=change):
+        raise TypeError(packed.change)
+    with pytest.raises(ValueChanged, match=r"value\[17\]"):
+        unpack(packed.json, list[kind], packed.notes, "value")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import dataclasses
 import sys
-from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from datetime import date, datetime, time, timedelta
 from decimal import Decimal
@@ -15,45 +14,40 @@ from typing import Any, Literal, Union, get_args, get_origin
 from uuid import UUID
 
 from simpul.common.exceptions.misfit_errors import as_misfit
+from simpul.common.payload.parts import is_model, written_fields
+from simpul.common.payload.scan import parts_by_class
 from simpul.common.warn_once import warn_once
 
 LOAD_ADVICE = "Call session.refresh(row) after the commit or set expire_on_commit=False, and undefer deferred columns"
 _SCALARS = frozenset({str, int, float, bool, type(None), bytes, Decimal, UUID, date, datetime, time, timedelta})
 
 
-def is_table_model(kind: object) -> bool:
-    """Whether this is a class of SQLModel with `table=True`."""
-    return hasattr(kind, "__sqlmodel_relationships__") and hasattr(kind, "__mapper__")
-
-
 def rows_in(value: Any) -> Iterator[Any]:
     """The rows that have a form in JSON, at any depth: those of SQLModel, and mapped dataclasses."""
-    pending, seen = [value] if "sqlalchemy.orm" in sys.modules else [], set()
-    while pending:
-        kind: Any = type(part := pending.pop())
-        if kind in _SCALARS or id(part) in seen:
-            continue
-        seen.add(id(part))
-        if issubclass(kind, dict):
-            pending += part.values()
-        elif issubclass(kind, (list, tuple, set, frozenset, deque)):
-            pending += part
-        elif (names := _fields_to_search(kind)) is not None:
-            if "_sa_instance_state" in (loaded := getattr(part, "__dict__", {})):
-                yield part
-                pending += map(loaded.get, names)
-            else:
-                pending += [getattr(part, name, None) if name not in loaded else loaded[name] for name in names]
+    if "sqlalchemy.orm" not in sys.modules or not may_hold_rows(type(value)):
+        return
+    for kind, parts in parts_by_class(value):
+        if hasattr(kind, "__mapper__") and written_fields(kind):
+            yield from (part for part in parts if "_sa_instance_state" in vars(part))
+
+
+def may_hold_rows(kind: Any) -> bool:
+    """Whether a value of this type can be a row or contain one."""
+    origin, args = get_origin(kind), get_args(kind)
+    if args and origin in (Union, UnionType, list, tuple, set, frozenset, dict):
+        return any(arg is not ... and may_hold_rows(arg) for arg in args)
+    if not isinstance(kind, type):
+        return origin is not Literal
+    return _class_may_hold_rows(kind)
 
 
 @lru_cache(maxsize=1024)
-def _fields_to_search(kind: Any) -> tuple[str, ...] | None:
-    """The fields of a record that can hold a row. None if the type neither is a row nor can hold one."""
-    if not (names := written_fields(kind)):
-        return None
-    if hasattr(kind, "model_fields_set"):
-        names = tuple(name for name in names if not _is_plain(kind.model_fields[name].annotation))
-    return names if names or hasattr(kind, "__mapper__") else None
+def _class_may_hold_rows(kind: Any) -> bool:
+    """A model in a field counts as one that may, because the field can hold a subclass."""
+    if not is_model(kind):
+        return kind not in _SCALARS and not isinstance(kind, EnumMeta)
+    annotations = (kind.model_fields[name].annotation for name in written_fields(kind))
+    return hasattr(kind, "__mapper__") or not all(map(_is_plain, annotations))
 
 
 def _is_plain(annotation: Any) -> bool:
@@ -62,21 +56,6 @@ def _is_plain(annotation: Any) -> bool:
     if args and origin in (Union, UnionType, list, tuple, set, frozenset, dict):
         return all(arg is ... or _is_plain(arg) for arg in args)
     return origin is Literal or isinstance(annotation, EnumMeta) or annotation in tuple(_SCALARS)
-
-
-def may_hold_rows(kind: Any) -> bool:
-    """Whether an instance of this class can be a row or contain one. Only Pydantic models are ruled out."""
-    return not (isinstance(kind, type) and hasattr(kind, "model_fields_set")) or _fields_to_search(kind) is not None
-
-
-@lru_cache(maxsize=1024)
-def written_fields(kind: Any) -> tuple[str, ...]:
-    """The fields that the JSON of a record has. Other types have none."""
-    if hasattr(kind, "model_fields_set"):
-        return tuple(name for name, field in kind.model_fields.items() if not field.exclude)
-    if dataclasses.is_dataclass(kind):
-        return tuple(field.name for field in dataclasses.fields(kind))
-    return (*getattr(kind, "__struct_fields__", ()), *(field.name for field in getattr(kind, "__attrs_attrs__", ())))
 
 
 def unloaded_columns(row: Any) -> list[str]:
@@ -111,8 +90,6 @@ def unwritten_attributes(row: Any) -> list[str]:
 def leave_unloaded(row: Any, names: Iterable[str], refuse: Callable[[str], None]) -> None:
     """Makes these attributes of a copy call `refuse`, in place of showing a default or an empty relationship."""
     state = row._sa_instance_state
-    if not state.transient:  # a validator has looked up the row in the database
-        return
     for name in filter(row.__mapper__.attrs.__contains__, names):
         vars(row).pop(name, None)
         state.callables = {**dict(state.callables), name: partial(_load_in_session, name, refuse)}
@@ -139,6 +116,7 @@ def warn_of_unloaded(model: Any) -> None:
 
 
 def _unloaded_in(model: Any) -> str | None:
-    if "sqlmodel" not in sys.modules or not may_hold_rows(type(model)):
+    kind: Any = type(model)
+    if "sqlmodel" not in sys.modules or not _class_may_hold_rows(kind):
         return None
     return next(filter(None, map(describe_unloaded, rows_in(model))), None)

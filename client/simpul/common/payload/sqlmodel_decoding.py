@@ -15,7 +15,8 @@ from typing import Annotated, Any, Union, get_args, get_origin
 
 import msgspec
 
-from simpul.common.payload.orm_rows import is_table_model, may_hold_rows, rows_in, written_fields
+from simpul.common.payload.orm_rows import may_hold_rows, rows_in
+from simpul.common.payload.parts import is_table_model, written_fields
 
 _JSON_TYPES = (str, int, float, list, dict)
 Decoder = Callable[[bytes], Any]

@@ -1,0 +1,98 @@
+"""Refuses NaN and infinity, because the encoders write null in their place."""
+
+from __future__ import annotations
+
+import json
+import math
+from enum import Enum
+from functools import lru_cache
+from typing import Any
+
+from simpul.common.payload.parts import SCALARS, inherits_from_pydantic
+from simpul.common.payload.scan import parts_by_class
+
+_NO_FLOATS = SCALARS - {float}
+_NO_SCHEMAS = ("default", "metadata")
+_SCHEMAS_WITHOUT_FLOATS = ("str", "int", "bool", "none", "decimal", "date", "datetime", "time", "uuid")
+
+
+def may_show_nan(raw: bytes) -> bool:
+    """Whether this JSON has a word that an encoder writes for NaN or infinity."""
+    return b"null" in raw or b"NaN" in raw or b"Infinity" in raw
+
+
+def may_hold_nan(value: Any) -> bool:
+    """A cheap test that spares most values `refuse_nan`."""
+    for kind, parts in parts_by_class(value, skipped=_NO_FLOATS):
+        if issubclass(kind, float):
+            is_suspect = not all(map(math.isfinite, parts))
+        elif issubclass(kind, Enum):
+            is_suspect = may_hold_nan([member.value for member in {id(part): part for part in parts}.values()])
+        else:
+            is_suspect = _may_compute_floats(kind)
+        if is_suspect:
+            return True
+    return False
+
+
+@lru_cache(maxsize=1024)
+def _may_compute_floats(kind: Any) -> bool:
+    """Whether the JSON of a model can have floats that are not the values of its fields."""
+    if not hasattr(kind, "model_dump_json"):
+        return False
+    schema = kind.__pydantic_core_schema__ if inherits_from_pydantic(kind, "model_dump_json") else None
+    return not isinstance(schema, dict) or _has_float_function(schema)
+
+
+def _has_float_function(schema: Any) -> bool:
+    """Whether a core schema has a computed field or a serializer of the program that may return a float."""
+    if isinstance(schema, (list, tuple)):
+        return any(map(_has_float_function, schema))
+    if not isinstance(schema, dict):
+        return False
+    function = schema.get("function")  # that of a validator is wrapped in a dictionary
+    is_serializer = callable(function) and _is_of_program(function)
+    if (is_serializer or schema.get("type") == "computed-field") and not _has_no_floats(schema.get("return_schema")):
+        return True
+    is_schema = isinstance(schema.get("type"), str)  # otherwise its keys are the names of fields
+    return _has_float_function([part for key, part in schema.items() if not (is_schema and key in _NO_SCHEMAS)])
+
+
+def _is_of_program(function: Any) -> bool:
+    return not str(getattr(function, "__module__", "")).startswith("pydantic.")
+
+
+def _has_no_floats(schema: Any) -> bool:
+    if isinstance(schema, dict) and schema.get("type") == "nullable":
+        schema = schema["schema"]
+    return isinstance(schema, dict) and schema.get("type") in _SCHEMAS_WITHOUT_FLOATS
+
+
+def refuse_nan(value: Any, raw: bytes, place: str = "") -> None:
+    """Raises ValueError. `value` consists of built-in collections, and `raw` is what an encoder wrote for it."""
+    try:
+        _encode_strictly(value)
+    except (TypeError, ValueError):
+        # Or a key is neither a text nor a number, or the model writes these numbers in a form of its own.
+        _find_nan(value, json.loads(raw, parse_constant=_nothing), place)
+
+
+def _find_nan(value: Any, written: Any, place: str) -> None:
+    if written is None and isinstance(value, float) and not math.isfinite(value):
+        raise ValueError(
+            f"{place.lstrip('.') or 'the value'} is {value}: NaN and infinity have no form in JSON. Send None or a "
+            "text instead"
+        )
+    if isinstance(value, dict) and isinstance(written, dict):
+        for (key, part), written_part in zip(value.items(), written.values(), strict=False):
+            _find_nan(part, written_part, f"{place}.{key}")
+    elif isinstance(value, (list, tuple, set, frozenset)) and isinstance(written, list):
+        for at, (part, written_part) in enumerate(zip(value, written, strict=False)):
+            _find_nan(part, written_part, f"{place}[{at}]")
+
+
+def _nothing(_: Any) -> None:
+    """Stands for a value of a type that an encoder does not know."""
+
+
+_encode_strictly = json.JSONEncoder(allow_nan=False, default=_nothing).encode
