@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from pydantic import BaseModel, Field, SecretStr, field_serializer
 from simpul import Simpul
+from simpul.common.payload import decode, encode
+from simpul.common.payload.values import json_of
 from simpul.tasks.functions import TaskFunction
 
 if TYPE_CHECKING:
@@ -112,7 +114,7 @@ def test_changed_argument_is_refused_without_quoting_it_except_in_a_job(annotati
         task.call([value], {})
     assert str(refused.value).startswith(f"pay(): value{change}")
     assert "hunter2" not in str(refused.value)
-    assert task.call([value], {}, is_in_job=True).args[0] is value
+    assert decode(json_of(task.call([value], {}, is_in_job=True)))["args"] == [decode(encode(value))]
 
 
 @pytest.mark.parametrize(
@@ -132,4 +134,5 @@ def test_changed_argument_is_refused_without_quoting_it_except_in_a_job(annotati
     ],
 )
 def test_equal_copy_and_plain_json_and_tuples_are_accepted(annotation, value) -> None:
-    assert task_for(annotation).call([], {"value": value}).kwargs["value"] is value
+    call = task_for(annotation).call([], {"value": value})
+    assert decode(json_of(call))["kwargs"] == {"value": decode(encode(value))}
