@@ -2,7 +2,7 @@
 
 import sys
 from collections import Counter, OrderedDict, deque
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta, timezone
 from decimal import Decimal
@@ -431,3 +431,34 @@ def test_one_changed_row_among_many_is_named_and_refused(kind: Any, usual: Any, 
         raise TypeError(packed.change)
     with pytest.raises(ValueChanged, match=r"value\[17\]"):
         unpack(packed.json, list[kind], packed.notes, "value")
+
+
+class Agenda(BaseModel):
+    meetings: Iterable[Meeting] | None
+    note: str | None = None
+
+
+class Week(BaseModel):
+    days: Iterable[Agenda]
+
+
+def test_iterable_field_of_a_model_keeps_its_items_in_the_copy_and_in_the_original() -> None:
+    meetings = [Meeting(at=EVE_OF_SUMMER_TIME), Meeting(at=REPEATED_HOUR.replace(fold=1))]
+    week = Week(days=[Agenda(meetings=meetings), Agenda(meetings=[])])
+    for value in (round_trip(week, Week), week):
+        assert repr([list(day.meetings) for day in value.days]) == repr([meetings, []])
+
+
+def test_changed_item_of_an_iterable_field_is_refused() -> None:
+    class Prices(BaseModel):
+        items: Iterable[Price]
+
+    assert pack(Prices(items=[Price(cents=1)]), Prices, "value").change.startswith("value.items[0].cents would arrive")
+
+
+def test_field_that_was_set_stays_set_although_its_model_does_not_write_it() -> None:
+    class Update(BaseModel):
+        region: str | None = Field(None, exclude_if=lambda region: region is None)
+
+    copies = round_trip([Update(region=None), Update()], list[Update])
+    assert [copy.model_fields_set for copy in copies] == [{"region"}, set()]

@@ -8,11 +8,11 @@ from enum import Enum
 from functools import lru_cache
 from typing import Any
 
+from simpul.common.payload.core_schemas import schemas_in
 from simpul.common.payload.parts import SCALARS, inherits_from_pydantic
 from simpul.common.payload.scan import parts_by_class
 
 _NO_FLOATS = SCALARS - {float}
-_NO_SCHEMAS = ("default", "metadata")
 _SCHEMAS_WITHOUT_FLOATS = ("str", "int", "bool", "none", "decimal", "date", "datetime", "time", "uuid")
 
 
@@ -41,21 +41,14 @@ def _may_compute_floats(kind: Any) -> bool:
     if not hasattr(kind, "model_dump_json"):
         return False
     schema = kind.__pydantic_core_schema__ if inherits_from_pydantic(kind, "model_dump_json") else None
-    return not isinstance(schema, dict) or _has_float_function(schema)
+    return not isinstance(schema, dict) or any(map(_is_float_function, schemas_in(schema)))
 
 
-def _has_float_function(schema: Any) -> bool:
-    """Whether a core schema has a computed field or a serializer of the program that may return a float."""
-    if isinstance(schema, (list, tuple)):
-        return any(map(_has_float_function, schema))
-    if not isinstance(schema, dict):
-        return False
+def _is_float_function(schema: dict[str, Any]) -> bool:
+    """Whether this is a computed field or a serializer of the program that may return a float."""
     function = schema.get("function")  # that of a validator is wrapped in a dictionary
     is_serializer = callable(function) and _is_of_program(function)
-    if (is_serializer or schema.get("type") == "computed-field") and not _has_no_floats(schema.get("return_schema")):
-        return True
-    is_schema = isinstance(schema.get("type"), str)  # otherwise its keys are the names of fields
-    return _has_float_function([part for key, part in schema.items() if not (is_schema and key in _NO_SCHEMAS)])
+    return (is_serializer or schema["type"] == "computed-field") and not _has_no_floats(schema.get("return_schema"))
 
 
 def _is_of_program(function: Any) -> bool:

@@ -165,9 +165,12 @@ def _restore_models(models: list[Any], notes: Notes, path_of: PathOf) -> None:
     if notes.unset:
         for model in models:
             model.__pydantic_fields_set__.difference_update(notes.unset)
-    if not notes.absent and not notes.private:
+    if not (notes.given or notes.absent or notes.private):
         return
     kind: Any = type(models[0])
+    for name in kind.model_fields.keys() & notes.given:
+        for model in models:
+            model.__pydantic_fields_set__.add(name)
     for name in kind.model_fields.keys() & notes.absent:
         for model in models:
             vars(model).pop(name, None)
