@@ -7,15 +7,20 @@
  * The entry is stored at once if the job's function has provably stopped awaiting the step. Otherwise the step is only
  * a suspect, because a delay in each replay would harm jobs without a race. It gets its entry when a replay goes on
  * without that call, and the job then runs again before it does any work.
+ *
+ * A suspicion travels with the next result that the run stores. If the job is suspended first, a likely one gets an
+ * entry. Without stack traces, every suspicion would look likely, so a replay infers it from the journal instead.
  */
 
 import { nextIteration, now, waitAtMost } from "../../common/clock";
 import type { Scope } from "../../common/scope";
-import { isAwaitedByJob, isLeftByJob } from "../lifecycle/awaiters";
+import { hasAsyncTraces, isAwaitedByJob, isLeftByJob } from "../lifecycle/awaiters";
 import type { EndingEntries } from "../storage/endings";
-import { isConcluded, type Journal } from "../storage/journal";
+import { readControlEntry } from "../storage/control-entries";
+import { isConcluded, type Journal, kindOf, type Step } from "../storage/journal";
 import type { Run } from "../lifecycle/run";
 import { SlowReplays } from "./slow-replays";
+import type { Overtaking } from "../storage/step-notes";
 import type { StepCall } from "../lifecycle/step-calls";
 
 /** One call checks only so many steps, because each check takes a stack trace. A timeout hits the oldest first. */
@@ -25,6 +30,9 @@ export const REPLAY_MARGIN_MS = 5_000;
 
 /** A step that returns sooner is not checked for a lost race at its end, because it would pay most for the trace. */
 const RACE_MS_MIN = 3;
+
+/** The most time that an inferred suspicion allows between the end of a step and the job's next call. */
+const INFERRED_GAP_MS_MAX = 25_000;
 
 /** The steps that a call may have overtaken. */
 export interface Suspects {
@@ -46,9 +54,9 @@ export class LostRaces {
   /** The steps that have run and returned since the last call. */
   private returned: Scope[] = [];
   /** The suspects of earlier runs that have returned in this one, each with the call that has yet to follow. */
-  private readonly unconfirmed = new Map<string, string>();
-  /** The steps that have returned while the job's function did not await them. */
-  private readonly unawaited: string[] = [];
+  private readonly unconfirmed = new Map<string, Overtaking>();
+  /** The suspects that get an entry if the job is suspended before a result has carried their suspicion. */
+  private readonly likelyLosers: string[] = [];
   private nextCheck: Check | undefined;
   private graceEndsAt: number | undefined;
   private heldCount = 0;
@@ -71,17 +79,19 @@ export class LostRaces {
     const { name } = step;
     if (!isReplayed && this.returned.length < SUSPECTS_MAX) {
       this.returned.push(step);
-      if (now() - step.startedAt >= RACE_MS_MIN && isLeftByJob()) this.unawaited.push(name);
+      if (now() - step.startedAt >= RACE_MS_MIN && isLeftByJob()) this.likelyLosers.push(name);
     }
-    const next = this.journal.notes.suspects.get(name.toWellFormed())?.next;
-    if (next === undefined || this.entries.wasCalledAfter(next, 0) || this.entries.has("overtaken", name)) return;
-    this.unconfirmed.set(name, next);
+    const { suspects } = this.journal.notes;
+    const isInferred = isReplayed && !suspects.has(name.toWellFormed()) && !hasAsyncTraces();
+    const suspicion = isInferred ? this.inferSuspicion(name) : suspects.get(name.toWellFormed());
+    if (!suspicion || this.entries.wasCalledAfter(suspicion.next, 0) || this.entries.has("overtaken", name)) return;
+    this.unconfirmed.set(name, suspicion);
   }
 
   /** Undefined if the call has overtaken no step, as when a stored outcome has led to it. */
   onCall(name: string, caller: Scope): Suspects | undefined {
     if (this.heldCount > 0 || this.expectsCalls || this.slowReplays.isChecking) caller.changed.notify();
-    for (const [step, next] of this.unconfirmed) if (next === name.toWellFormed()) this.unconfirmed.delete(step);
+    for (const [step, { next }] of this.unconfirmed) if (next === name.toWellFormed()) this.unconfirmed.delete(step);
     const sinceLastCall = this.returned;
     this.returned = [];
     if (this.run.order.isResuming) return undefined;
@@ -105,6 +115,10 @@ export class LostRaces {
     if (run.suspension) return;
     const overtaking = { next: next.name.toWellFormed(), run_ms: Math.ceil(run.elapsedMs) };
     for (const { name } of returned) journal.notes.addSuspect(name, overtaking);
+    if (returned.length > 0 && !hasAsyncTraces() && this.isStep(next)) {
+      // The step may suspend the job before it has a result, and then no replay could infer these suspicions.
+      this.likelyLosers.push(...returned.map(({ name }) => name));
+    }
     if (running.length === 0) return;
     const check = (this.nextCheck ??= this.newCheck());
     for (const call of running) {
@@ -128,20 +142,19 @@ export class LostRaces {
 
   /** Before a suspension, no result may be left that could carry the suspicions. Likely ones then get an entry. */
   async storeSuspicions(): Promise<void> {
-    const step = this.unawaited.find((name) => this.journal.notes.isUnsent(name));
+    const step = this.likelyLosers.find((name) => this.journal.notes.isUnsent(name));
     if (step !== undefined) await this.journal.storeEnding(this.entries.nameOf("suspected", step), {});
   }
 
   /** For a call without a stored outcome, or a function that has returned. Requeues the job if it has left its branch. */
   async checkBranch(scope: Scope): Promise<void> {
-    const { run, journal, entries } = this;
+    const { run, entries } = this;
     this.graceEndsAt ??= now() + run.briefWaitMs;
     const isOver = () => !this.expectsCalls || Boolean(run.owner.interruption);
     await waitAtMost(Math.max(this.graceEndsAt - now(), 0), scope.changed.until(isOver));
     if (isOver()) return;
-    for (const step of this.unconfirmed.keys()) {
-      if (entries.has("overtaken", step)) continue;
-      entries.store(scope, "overtaken", step, journal.notes.suspects.get(step.toWellFormed())!);
+    for (const [step, suspicion] of this.unconfirmed) {
+      if (!entries.has("overtaken", step)) entries.store(scope, "overtaken", step, suspicion);
     }
     await entries.writing;
     run.suspend({ postponeMs: 1 });
@@ -152,6 +165,21 @@ export class LostRaces {
     const ending = this.entries.earlier("overtaken", step.name)?.result;
     if (!ending || this.journal.notes.suspects.get(step.name.toWellFormed()) === null) return undefined;
     return this.hold(step, callNumber, ending.next, ending.run_ms + REPLAY_MARGIN_MS);
+  }
+
+  /** A slow step may have been overtaken by the sleep, wait or children that the journal has next. */
+  private inferSuspicion(name: string): Overtaking | undefined {
+    const step = this.journal.earlierStep(name);
+    if (step?.run_ms === undefined || step.run_ms < RACE_MS_MIN) return undefined;
+    const isUncalled = (other: Step) => !readControlEntry(other) && !this.entries.wasCalledAfter(other.name, 0);
+    const next = this.journal.stepsAfter(step).find(isUncalled);
+    if (!next || kindOf(next) === "step" || Boolean(next.nested) !== Boolean(step.nested)) return undefined;
+    const gapMs = Math.min(Math.max(next.at_ms - step.at_ms, 0), INFERRED_GAP_MS_MAX);
+    return { next: next.name, run_ms: step.run_ms + gapMs };
+  }
+
+  private isStep(scope: Scope): boolean {
+    return scope.kind === "step" && [...this.run.stepCalls.pending].some((call) => call.scope === scope);
   }
 
   private newCheck(): Check {

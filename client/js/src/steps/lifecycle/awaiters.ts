@@ -8,6 +8,8 @@
 const FRAMES_MAX = 200;
 const LIBRARY_FILE = /node_modules[\\/](?!simpul[\\/]|\.pnpm[\\/])/;
 
+let areTracesReadable: boolean | undefined;
+
 /** Calls the job's function, and passes on its outcome. Its frame marks that function in traces. */
 export async function awaitJobFunction(
   work: () => unknown,
@@ -35,6 +37,11 @@ export async function isAwaitedByJob(): Promise<boolean | undefined> {
   await new Promise((resolve) => process.nextTick(resolve));
   const names = await awaitingFunctions();
   return names.includes(isAwaitedByJob.name) ? names.includes(awaitJobFunction.name) : undefined;
+}
+
+/** False on Bun, and if the program has frozen Error. */
+export function hasAsyncTraces(): boolean {
+  return (areTracesReadable ??= callSites().length > 0);
 }
 
 /** For code that has continued from an `await`: whether it is certain that the job's function does not await it. */

@@ -131,6 +131,12 @@ export class Journal {
     return this.steps.get(name.toWellFormed());
   }
 
+  /** The entries that earlier runs have stored after this one, including the open sleeps and waits. */
+  stepsAfter(step: StoredStep): StoredStep[] {
+    const steps = [...this.steps.values()];
+    return steps.slice(steps.indexOf(step) + 1);
+  }
+
   /** Whether an earlier run has stored this cleanup. */
   hasCleanup(name: string): boolean {
     return this.cleanups.some((cleanup) => cleanup.name === name.toWellFormed());
@@ -452,7 +458,7 @@ function adviceForLoop(name: string, kind: StepKind): string {
   );
 }
 
-function kindOf({ state, signals, children, failure }: Step): StepKind {
+export function kindOf({ state, signals, children, failure }: Step): StepKind {
   if (children) return "call of children";
   if (failure) return "step";
   return signals ? "wait for any" : KIND_OF_STATE[state];
