@@ -75,7 +75,10 @@ for (const [title, program] of Object.entries({
         () => step("note", effect("note")),
       ),
     );
-    await assert.rejects(job.result(), /after 1 attempt.*Rerun from "ship \(failure 1\)".*retrying.*Error: down/);
+    await assert.rejects(
+      job.result(),
+      /after 1 attempt.*Rerun from "ship \(failure 1\)".*all later steps.*retrying.*Error: down/,
+    );
     assert.deepEqual(ledger, ["note"]);
     await tasks.topic.rerun([job.id], { step: "ship (failure 1)" });
     assert.equal(await job.result(), "ship");
@@ -92,6 +95,26 @@ test("an uncounted Retry in the handler of a stored failure uses attempts", asyn
   );
   await assert.rejects(job.result(), /after 5 attempt.*ship \(failure 1\).*retrying/);
 });
+
+for (const [title, end] of Object.entries({
+  "its own error": () => new Error(`mails failed ${"x".repeat(3000)}`),
+  "a Reject": () => new Reject("mails failed"),
+  "a Retry": () => new Retry("mails failed", { delayMs: 1 }),
+  "an AggregateError": (errors) => new AggregateError(errors, "mails failed"),
+})) {
+  test(`the dead letter of a loop that ends with ${title} names its caught failures`, async (t) => {
+    const { job } = await durable(t, async ({ step }) => {
+      const errors = [];
+      for (const name of ["ada", "bob", "cy", "dan", "eve", "fay"]) {
+        await step(name, () => assert.match(name, /bob|fay/)).catch((error) => errors.push(error));
+      }
+      throw end(errors);
+    });
+    const advice =
+      /"ada \(failure 1\)", "cy \(failure 1\)", "dan \(failure 1\)" and 1 more.*retrying.*children.*all later/;
+    await assert.rejects(job.result(), advice);
+  });
+}
 
 const inPool = (names, step, limit = pLimit(1)) => names.map((name) => limit(() => step(name)));
 const inTurn = async (names, step) => {
@@ -220,27 +243,72 @@ test("secrets on an error stay out of the journal", async (t) => {
 function OldError() {}
 OldError.prototype = Object.create(Error.prototype, { constructor: { value: OldError } });
 
+class Branded extends Error {
+  #isBranded = true;
+  static [Symbol.hasInstance](value) {
+    return #isBranded in value;
+  }
+}
+
+/** Each gets a function that returns the branch for the error, and one that does the work of a branch. */
+const HANDLERS = {
+  "in the job's function": async (job, choose, work) => work(await choose()),
+  "inside a step": async (job, choose, work) => {
+    const decide = async () => {
+      const branch = await choose();
+      if (branch === "a") await work(branch).then(() => job.sleep("inner", 30));
+      return branch;
+    };
+    if ((await job.step("decide", decide)) === "b") await work("b");
+  },
+};
+
+async function assertWaits(t, error, isExpected, handle, reason) {
+  shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
+  const { ledger, effect } = shop();
+  const { job, steps } = await durable(t, async (job) => {
+    const choose = () => job.step("ship", () => rethrow(error)).catch((e) => (isExpected(e) ? "a" : "b"));
+    await handle(job, choose, (branch) => job.step(branch, effect(branch)));
+    await suspend(job);
+  });
+  await until(async () => {
+    const status = await job.status();
+    assert.doesNotMatch(status.state, /done|dead/);
+    return reason.test(status.error);
+  });
+  assert.deepEqual([ledger, "decide" in (await steps())], [["a"], false]);
+}
+
 for (const [title, error, isExpected, reason] of [
   ["reads a field that is not kept", withSecrets(), (e) => e.url, /replayed without error\.url.*Keep a handler/],
   ["tests a class that does not extend Error", new OldError(), (e) => e instanceof OldError, /without its class/],
+  ["tests a class with its own hasInstance", new Branded(), (e) => e instanceof Branded, /its class.*name or code/],
 ]) {
-  for (const holdsCleanup of [false, true]) {
-    test(`a replay that ${title} takes no other branch, and ${holdsCleanup ? "waits" : "fails"}`, async (t) => {
-      shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
-      const { ledger, effect } = shop();
-      const run = async (job) => {
-        if (holdsCleanup) await job.onFailure("undo", tasks.call("undo", []));
-        const branch = await job.step("ship", () => rethrow(error)).catch((e) => (isExpected(e) ? "a" : "b"));
-        await job.step(branch, effect(branch));
-        await suspend(job);
-      };
-      const { job, tasks } = await durable(t, run, { undo: effect("undo") });
-      if (holdsCleanup) await until(async () => reason.test((await job.status()).error));
-      else await assert.rejects(job.result(), reason);
-      assert.deepEqual(ledger, ["a"]);
-    });
+  for (const [place, handle] of Object.entries(HANDLERS)) {
+    test(`a replay that ${title} ${place} takes no other branch, and waits`, (t) =>
+      assertWaits(t, error, isExpected, handle, reason));
   }
 }
+
+test("a replay that misses its handler waits also if both branches begin with the same step", (t) => {
+  const handle = async (job, choose, work) => {
+    const branch = await choose();
+    await job.step("audit", () => {});
+    await work(branch);
+  };
+  return assertWaits(t, new Branded(), (e) => e instanceof Branded, handle, /did not go on to/);
+});
+
+test("an error with its own hasInstance does not stop a job whose handler tests its message", async (t) => {
+  const { ledger, effect, flaky } = shop(new Branded("no"));
+  const { job } = await durable(t, async (job) => {
+    await job.step("ship", flaky("ship")).catch((e) => e.message === "no" && job.step("refund", effect("refund")));
+    await suspend(job);
+    await job.step("close", effect("close"));
+  });
+  await job.result();
+  assert.deepEqual(ledger, ["refund", "close"]);
+});
 
 /** Rejects after a time that begins when `started` resolves. */
 const deadline = (started) => started.then(() => timer(5)).then(() => rethrow(new RangeError("late")));

@@ -78,7 +78,8 @@ export class StepRunner {
         if (run.suspension) return run.park(scope);
       }
       const refused = refusalIn(error) ?? run.mistake;
-      if (refused && (await this.steps.misfits.onRefusal(refused))) {
+      const isPostponed = refused && (await this.steps.misfits.onRefusal(refused));
+      if (isPostponed || this.steps.caughtFailures.hasLeftBranchIn(scope)) {
         run.voidOutput(scope);
         return run.park(scope);
       }
@@ -92,6 +93,7 @@ export class StepRunner {
       journal.releaseName(scope.name); // it may be tried again in the same run
       throw error;
     }
+    if (this.steps.caughtFailures.hasLeftBranchIn(scope)) return run.park(scope);
     return this.steps.stored(scope, () => journal.store(scope.name, result, runMs()));
   }
 

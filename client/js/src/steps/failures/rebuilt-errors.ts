@@ -1,32 +1,47 @@
 /** The error that a replay throws in place of a stored one. No constructor of the program's classes is called. */
 
 import { shared } from "../../common/shared";
-import { className, type Copy, type ErrorCopy, KNOWN_CLASSES, type ObjectCopy, prototypesOf } from "./error-copies";
+import {
+  className,
+  type Copy,
+  type ErrorCopy,
+  isOfKnownClass,
+  KNOWN_CLASSES,
+  type ObjectCopy,
+  prototypesOf,
+} from "./error-copies";
 
-/** Called when the program may notice that an error is not the original. */
-export interface Losses {
+/** Learns where the program may notice that an error is not the original. */
+export interface Observer {
   /** It reads a property that is not kept. */
-  onProperty(path: string): never;
+  onLostProperty(path: string): never;
   /** It may test for a class that the error does not have. */
-  onClass(): void;
+  onClassInDoubt(): void;
+  /** The error has stand-ins for the prototypes of these classes. */
+  onStandIn(error: object, classes: string[]): void;
 }
 
-export function rebuiltError(copy: ErrorCopy, losses: Losses): unknown {
+export function rebuiltError(copy: ErrorCopy, observer: Observer): unknown {
   const message = copy.base ? { message: { value: copy.text } } : undefined;
-  return rebuilt(copy.primitive ?? { ...copy, properties: { ...message, ...copy.properties } }, losses, "error");
+  return rebuilt(copy.primitive ?? { ...copy, properties: { ...message, ...copy.properties } }, observer, "error");
 }
 
-function rebuilt(copy: Copy, losses: Losses, path: string): unknown {
+function rebuilt(copy: Copy, observer: Observer, path: string): unknown {
   if (!("classes" in copy)) return copy.value;
-  const value = copy.base ? emptyError(copy, losses) : copy.classes.includes("Array") ? [] : {};
-  if (copy.hasLostClass) losses.onClass();
+  if (copy.members) return new Set(copy.members.map((member) => rebuilt(member, observer, path)));
+  const value = copy.base ? emptyError(copy, observer) : copy.classes.includes("Array") ? [] : {};
+  if (copy.hasLostClass) observer.onClassInDoubt();
   for (const [name, property] of Object.entries(copy.properties ?? {})) {
     const enumerable = !(copy.base && ["name", "message", "cause", "errors"].includes(name));
-    const field = rebuilt(property, losses, `${path}.${name}`);
+    const field = rebuilt(property, observer, `${path}.${name}`);
     Object.defineProperty(value, name, { value: field, writable: true, configurable: true, enumerable });
   }
+  for (const [key, brand] of Object.entries(copy.brands ?? {})) {
+    // After an upgrade, the library may refuse the version in its brand.
+    Object.defineProperty(value, Symbol.for(key), reportingClassTest(brand, observer));
+  }
   const refuse = (holder: object, name: string) =>
-    Object.defineProperty(holder, name, { get: () => losses.onProperty(`${path}.${name}`), configurable: true });
+    Object.defineProperty(holder, name, { get: () => observer.onLostProperty(`${path}.${name}`), configurable: true });
   for (const name of copy.lost ?? []) if (name !== "errors") refuse(value, name); // every error report reads `errors`
   const hasStandIn = copy.base !== undefined && !isOfKnownClass(copy);
   const heir = hasStandIn ? (Object.getPrototypeOf(value) as object) : value;
@@ -34,24 +49,42 @@ function rebuilt(copy: Copy, losses: Losses, path: string): unknown {
   return value;
 }
 
-function isOfKnownClass({ base = "", classes }: ObjectCopy): boolean {
-  return Object.hasOwn(KNOWN_CLASSES, base) && className(KNOWN_CLASSES[base]!.prototype) === classes[0];
-}
-
-/** An error of another class gets a stand-in for that class's prototype. */
-function emptyError(copy: ObjectCopy, losses: Losses): object {
+function emptyError(copy: ObjectCopy, observer: Observer): object {
   const { base, classes, properties } = copy;
   const { prototype } = KNOWN_CLASSES[base!] ?? Error;
   const { value: message } = (properties?.message ?? {}) as { value?: string };
   const { value: name } = (properties?.name ?? {}) as { value?: string };
   const error = base === "DOMException" ? new DOMException(message, name) : new Error(message);
   if (isOfKnownClass(copy)) return Object.setPrototypeOf(error, prototype) as object;
-  const namesake = Object.defineProperty(class {}, "name", { value: classes[0] });
-  const constructor = { get: () => (losses.onClass(), namesake) };
-  Object.setPrototypeOf(error, Object.create(prototype, { constructor }) as object);
-  classesOfRebuiltErrors().set(error, classes);
-  if (!Object.hasOwn(Error, Symbol.hasInstance)) losses.onClass(); // the program has frozen Error
+  Object.setPrototypeOf(error, standInPrototype(classes, prototype, observer));
+  observer.onStandIn(error, classes);
   return error;
+}
+
+/** Has a namesake for each class above the known one, because the AWS SDK compares the names along this chain. */
+function standInPrototype(classes: string[], known: object, observer: Observer): object {
+  const unknownCount = Math.max(classes.lastIndexOf(className(known)), 1);
+  let prototype = known;
+  for (const name of classes.slice(0, unknownCount).reverse()) {
+    const namesake = Object.defineProperty(class {}, "name", { value: name });
+    prototype = Object.create(prototype, { constructor: reportingClassTest(namesake, observer) }) as object;
+  }
+  return prototype;
+}
+
+/** A property that is read only to find out the error's class. */
+function reportingClassTest(value: unknown, observer: Observer): PropertyDescriptor {
+  const get = () => {
+    observer.onClassInDoubt();
+    return value;
+  };
+  return { get, configurable: true };
+}
+
+/** Makes `instanceof` work with these classes. Returns false if the program has frozen Error. */
+export function registerStandIn(error: object, classes: string[]): boolean {
+  classesOfRebuiltErrors().set(error, classes);
+  return Object.hasOwn(Error, Symbol.hasInstance);
 }
 
 /**
