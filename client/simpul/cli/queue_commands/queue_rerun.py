@@ -71,6 +71,8 @@ def rerun(
 ) -> None:
     """Run durable jobs again from a step. They keep the results of their earlier steps.
 
+    A rerun repeats all later steps, and undoes none of their effects.
+
     The exit code is 1 if no job has the step, or if a skipped job may still have its old result.
 
     \b
