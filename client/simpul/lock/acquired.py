@@ -9,8 +9,9 @@ from __future__ import annotations
 
 from contextvars import ContextVar
 from typing import Generic
-from weakref import WeakSet
+from weakref import WeakSet, ref
 
+from simpul.lock import branch_holds, lock_calls
 from simpul.lock.blocks import AnyHold
 
 _LOST_MAX = 100
@@ -22,6 +23,8 @@ class Caller:
 
     def __init__(self, name: str) -> None:
         self.name = name
+        self.holds: branch_holds.Holds | None = None
+        """In a job: the list through which the caller's branch sees the hold of its last `acquire()`."""
 
 
 _caller: ContextVar[Caller | None] = ContextVar("simpul_asker", default=None)
@@ -33,6 +36,8 @@ def current_caller(name: str) -> Caller:
     if caller is None or caller.name != name:
         caller = Caller(name)
         _caller.set(caller)
+    if lock_calls.of_current_job.get() is not None:
+        caller.holds = branch_holds.begin_acquire()
     return caller
 
 
@@ -61,6 +66,8 @@ class Acquired(Generic[AnyHold]):
             if earlier._is_released:  # it was kept until now, in case its release had to be repeated
                 self._holds.pop(earlier, None)
         self._holds[held] = {caller.name, runner}
+        if caller.holds is not None:
+            caller.holds.append(ref(held))
         self._former_holders.add(caller)
         self._without_hold.discard(caller)
 

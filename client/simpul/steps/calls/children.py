@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import hashlib
 import logging
 import math
 from collections.abc import Iterable
@@ -17,7 +16,6 @@ from simpul import api_types
 from simpul.api_types import ChildrenRequest, OutgoingMessage, Step
 from simpul.common.arguments.misread_flags import refuse_text_for_false
 from simpul.common.arguments.require_list import require_values
-from simpul.common.payload import encode
 from simpul.common.payload.value_changed import ValueChanged
 from simpul.common.payload.values import unpack_result
 from simpul.error import JobFailed, SimpulError
@@ -25,8 +23,10 @@ from simpul.queue.failure import Reject
 from simpul.queue.publish_span import child_of
 from simpul.queue.publishing import in_requests
 from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.replay.child_places import digest_of, has_other_calls, places_of
 from simpul.steps.steps import Steps
 from simpul.steps.storage.entries import is_open
+from simpul.steps.waiting.cancelled_children import decode_progress
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.origin import message_of, origin_of
 from simpul.transport.call import Flow
@@ -37,7 +37,6 @@ _ENDS = {
     "result_dropped": "is done, but Redis had no room for its result",
 }
 _log = logging.getLogger("simpul")
-_decode_progress = msgspec.json.Decoder(api_types.ChildrenProgress).decode
 
 
 class ChildCalls:
@@ -61,14 +60,28 @@ class ChildCalls:
                 f"The children of one call have one topic, not {' and '.join(topics)}. Make a call for each."
             )
         self._topic = topics[0] if topics else parent.topic
-        self._digest = hashlib.sha256(encode([self._topic, self._calls])).hexdigest()[:32]
+        self._digest = digest_of(self._calls)
         ChildCalls.count += 1
 
     def run(self, step: Activity) -> Flow[list[Any]]:
+        cancelled = self._steps.cancelled_children
+        cancelled.on_start(step)
+        try:
+            return (yield from self._run(step))
+        except asyncio.CancelledError:
+            self._steps.names.release(step)
+            cancelled.on_cancelled(step)
+            raise
+        finally:
+            cancelled.on_end(step)
+
+    def _run(self, step: Activity) -> Flow[list[Any]]:
         stored = yield from self._steps.begin(step, self._check_keys)
         if stored is not None:
+            yield from self._steps.cancelled_children.await_repeated_cancellation(step)
             return self._replay(step, stored)
         with self._steps.running(step):
+            yield from self._steps.cancelled_children.await_repeated_cancellation(step)
             if step.name in self._steps.journal.still_waiting:
                 yield from self._steps.open_calls.await_children(step, None)
             else:
@@ -77,8 +90,7 @@ class ChildCalls:
             while is_open(progress.step):
                 yield from self._steps.open_calls.await_children(step, progress.check_in_ms)
                 progress = yield from self._advance(step)
-        self._steps.backlog.on_outcome(progress.step)
-        self._steps.journal_size.on_stored(progress.step)
+        self._steps.on_children_ended(progress.step)
         return (yield from self._steps.conclude(step, lambda: self._outcomes(progress.step)))
 
     def _check_keys(self, step: Activity) -> None:
@@ -123,23 +135,24 @@ class ChildCalls:
         """Enqueues the children that are missing, and has their outcomes stored if all have ended."""
         stored = self._steps.journal.open_steps.get(step.name)
         known = stored.children if stored else None
-        count, offset = (known.count, None) if known else (len(self._calls), 0)
         if known is None and (origin := next(filter(None, self._origins), None)):
             yield from self._steps.journal.writer.submit(step, origin.send_settings())
+        offset = 0
+        missing = self._messages if known is None else []
         while True:
             request = ChildrenRequest(
                 name=step.name,
                 children_topic=known.topic if known else self._topic,
-                count=count,
-                digest=known.digest if known else self._digest,
-                offset=offset or 0,
-                messages=[] if offset is None else next(in_requests(self._messages[offset:count]), []),
+                count=known.count if known else len(self._calls),
+                digest="" if known else self._digest,
+                offset=offset,
+                messages=next(in_requests(missing), []),
                 return_failures=self._return_failures,
                 **self._steps.journal.receipt_fields,
             )
             problem = f"children {step.name} cannot be stored"
             progress = yield from self._steps.journal.update(
-                step, request, problem, _decode_progress, lambda got: got.step
+                step, request, problem, decode_progress, lambda got: got.step
             )
             if progress.refused:
                 self._attempt.warn_once(
@@ -159,22 +172,30 @@ class ChildCalls:
                     blocked.key,
                     blocked.holder,
                 )
-            if (offset := progress.next_offset) is None:
+            known = progress.step.children
+            if progress.next_offset is None or known is None:
                 return progress
-            if offset >= len(self._calls) or request.children_topic != self._topic:
-                problem = (
-                    f"children {step.name} cannot be enqueued: an earlier run began {count} calls on "
-                    f"{request.children_topic}, and this one has {len(self._calls)} on {self._topic}. Compute the "
-                    "calls from the results of steps"
-                )
-                self._steps.misfits.on_entry_error(step, Reject(problem))
-                raise Reject(problem)
+            offset = progress.next_offset
+            missing = self._messages_from(offset, step, known)
+
+    def _messages_from(self, offset: int, step: Activity, known: api_types.Children) -> list[OutgoingMessage]:
+        """Those of the stored children from `offset` on, which an earlier run may have put in another order."""
+        places = places_of(known.digest, self._digest, known.count)[offset:]
+        if max(places, default=0) >= len(self._calls) or known.topic != self._topic:
+            problem = (
+                f"children {step.name} cannot be enqueued: an earlier run began {known.count} calls on "
+                f"{known.topic}, and this one has {len(self._calls)} on {self._topic}. Compute the "
+                "calls from the results of steps"
+            )
+            self._steps.misfits.on_entry_error(step, Reject(problem))
+            raise Reject(problem)
+        return [self._messages[place] for place in places]
 
     def _outcomes(self, stored: Step) -> list[Any]:
         children = stored.children
         if children is None or stored.result is msgspec.UNSET:
             raise Reject(f"stored step {stored.name} has no outcomes of children")
-        if children.digest != self._digest:
+        if has_other_calls(children.digest, self._digest):
             self._attempt.warn_once(
                 "has other calls for its children %r than an earlier run, and gets the outcomes of the earlier calls. "
                 "Compute the calls from the job's arguments and the results of steps.",
@@ -185,9 +206,10 @@ class ChildCalls:
             raise failures.pop(min(failures))
         results = msgspec.json.decode(stored.result, type=list[msgspec.Raw])
         notes = msgspec.json.decode(stored.notes, type=list[msgspec.Raw]) if stored.notes else [None] * len(results)
+        places = places_of(children.digest, self._digest, len(results))
         return [
-            failures.get(index) or self._result(stored.name, index, raw, notes[index])
-            for index, raw in enumerate(results)
+            failures.get(index) or self._result(stored.name, places[index], results[index], notes[index])
+            for index in sorted(range(len(results)), key=places.__getitem__)
         ]
 
     def _result(self, name: str, index: int, raw: msgspec.Raw, notes: msgspec.Raw | None) -> Any:

@@ -23,10 +23,10 @@ from simpul.queue import job_spans
 from simpul.queue.failure import Reject, Retry, encodable, stored_failure_in, text_of, why_to_retry
 from simpul.queue.message import Attempt
 from simpul.steps.lifecycle.activities import Activity
-from simpul.steps.lifecycle.delivery import is_lack_of_memory
+from simpul.steps.lifecycle.delivery import is_closed_topic, is_lack_of_memory
 from simpul.steps.lifecycle.run import Run
 from simpul.steps.steps import Steps
-from simpul.steps.storage.entries import failure_of_step, is_open, result_of
+from simpul.steps.storage.entries import failure_of_step, is_open
 from simpul.steps.streams.step_output import StepOutput
 from simpul.transport.call import Flow
 
@@ -155,7 +155,7 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
         while True:
             step.started_s = steady_s()
             step.attempt_timeout_s = policy.timeout
-            with StepOutput(steps.run, step.name), job_spans.of_step(steps.run.attempt, step.name) as span:
+            with StepOutput(steps.run, step.name), job_spans.of_step(steps.run.attempt, step.given_name) as span:
                 result, error = cast(tuple[Any, Exception | None], (yield effect))
                 if span is not None:
                     span.end(error)
@@ -180,7 +180,7 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
             steps.run.delivery.steps_in_backoff.discard(step.name)
     if error is None or stored is None:
         return (yield from steps.store(step, step_call.function, result))
-    return (yield from steps.conclude(step, lambda: _outcome_after(error, stored, step_call)))
+    return (yield from steps.conclude(step, lambda: _outcome_after(error, steps, step, stored, step_call)))
 
 
 def _backoff_s(run: Run, policy: RetryPolicy, attempt: int, error: Exception) -> float | None:
@@ -210,17 +210,18 @@ def _store_failure(steps: Steps, step: Activity, request: FailStepRequest) -> Fl
     return (yield from steps.journal.update(step, request, problem, _decode_step, lambda entry: entry))
 
 
-def _outcome_after(error: Exception, stored: Step, step_call: StepCall) -> Any:
+def _outcome_after(error: Exception, steps: Steps, step: Activity, stored: Step, step_call: StepCall) -> Any:
     if stored.failure is not None:
-        raise failure_of_step(stored, stored.failure) from error
-    return result_of(stored, step_call.function)
+        raise failure_of_step(stored, stored.failure, step.given_name) from error
+    return steps.outcome_of(step, stored, step_call.function)
 
 
 def _concerns_the_job(run: Run, error: Exception) -> bool:
     """Such an error is no failure of the step, and passes as it does from a plain step."""
     run.delivery.require_open()
     is_uncounted = isinstance(error, AlreadyDone) or (isinstance(error, Retry) and not error.count_attempt)
-    return is_uncounted or is_lack_of_memory(error) or run.attempt.poll_interruption() is not None
+    is_back_pressure = is_lack_of_memory(error) or (run.attempt.is_in_saga and is_closed_topic(error, run.attempt))
+    return is_uncounted or is_back_pressure or run.attempt.poll_interruption() is not None
 
 
 def _is_rejection(error: Exception) -> bool:

@@ -30,6 +30,8 @@ class Activity:
     """Of a sleep or a timeout, or until children are checked."""
     signals: list[str] | None = None
     """Of a wait for one of several signals."""
+    is_pivot = False
+    """Whether the job's cleanups are dropped when the step's function has returned."""
     started_s: float | None = None
     """When the step's function was last called, by `steady_s`."""
     attempt_timeout_s: float | None = None
@@ -38,6 +40,9 @@ class Activity:
     def __init__(self, name: str, kind: str, task: asyncio.Task[Any] | None) -> None:
         self.number = next(_call_numbers)
         self.name = name
+        """Its name in the journal, such as `bill bob > charge`."""
+        self.given_name = name
+        """The name that the program has passed, such as `charge`."""
         self.kind = kind
         self.task = task
         self.thread_id = threading.get_ident()
@@ -87,7 +92,9 @@ class RunningSteps(dict[Activity, int]):
 
     @contextmanager
     def while_running(self, step: Activity) -> Iterator[None]:
-        self.add(step)
+        """The call counts as running at least until this block ends, so the job is not suspended meanwhile."""
+        with self._lock:
+            self[step] = self.get(step, 0) + 1
         try:
             yield
         finally:

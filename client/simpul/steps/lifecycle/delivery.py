@@ -1,12 +1,14 @@
 """Decides how a run's delivery ends: with a suspension, an ack or a nack. The first row that applies counts.
 
     a node has accepted a request of the `suspender`              already settled
+    a replayed error has missed its handler                       none: the function is called again
     the job does not fit this worker's code                       nack, without using an attempt
     a cancelled replay has led the job to another branch          the same
     the function raised a refusal, and the job is in a saga       the same
     the function raised the stored error of a plain step          nack, as a dead letter
     the function raised, and a leftover step cannot be stored     nack, as a dead letter
     the function raised an uncounted Retry that may never end     nack. In a saga, without using an attempt
+    a paused or full topic has refused a job in a saga            nack, without using an attempt
     the function raised, because Redis had no memory for a step   nack, without using an attempt
     the function raised AlreadyDone                               ack
     the function raised another error                             nack
@@ -29,7 +31,7 @@ import msgspec
 from simpul.api_types import RunJournal, StepsRequest
 from simpul.common.exceptions.tracebacks import free_locals
 from simpul.error import AlreadyDone, JobCancelled, SimpulError
-from simpul.errors import StoreNearlyFull, StoreOutOfMemory
+from simpul.errors import StoreNearlyFull, StoreOutOfMemory, TopicFull, TopicPaused
 from simpul.queue.failure import MISFIT_DELAY_S, MisfitRetry, Reject, Retry, described
 from simpul.queue.message import Attempt, in_job_context
 from simpul.queue.settling import delivery_of
@@ -56,6 +58,8 @@ class DeliveryState:
     """Why this worker cannot run the job. Once it is set, the job is postponed whatever its function does."""
     rejection: str | None = None
     """Why a step that has outlasted the function cannot be stored, or why a retry would replay the same error."""
+    repeats_in_place = False
+    """Whether the misfit ends if this process calls the function again."""
     has_cleanup = False
     has_polled_cancel = False
     """Whether `is_cancelled` has returned true."""
@@ -150,6 +154,12 @@ class DeliveryState:
                 reason,
             )
 
+    def repeat_in_place(self, reason: str) -> None:
+        """The run has defined what its replay lacked, so the worker keeps the delivery and begins another run."""
+        if self.misfit is None:
+            self.misfit, self._misfit_delay_s = reason, _REPEAT_DELAY_S
+            self.repeats_in_place = True
+
     def postpone_for_refusal(self, error: BaseException | None) -> Flow[None]:
         """Takes any error that has left the function or a hook."""
         attempt, refusal = self._attempt, refusal_in(error)
@@ -157,6 +167,14 @@ class DeliveryState:
             return
         if postpones_any_job(refusal) or attempt.is_in_saga or (yield from is_stored_in_saga(attempt)):
             self.await_fitting_code(reason_of(refusal))
+
+    def check_saga_for(self, error: BaseException | None) -> Flow[None]:
+        """A job may meet a closed topic before its first call, and so before it has read its journal."""
+        attempt = self._attempt
+        if is_closed_topic(error, attempt) and not (
+            attempt.is_in_saga or attempt.members or attempt.message.is_settled
+        ):
+            attempt.is_in_saga = yield from is_stored_in_saga(attempt)
 
     # -- ack or nack, in the order of the calls
 
@@ -183,15 +201,16 @@ class DeliveryState:
             return
         if not has_cleanup:  # an earlier run may have stored one
             with suppress(SimpulError):  # the ack reports a lost delivery or an outage
-                reply = yield call(StepsRequest(**delivery_of(self._attempt.message)))
-                has_cleanup = bool(msgspec.json.decode(reply.body, type=RunJournal).cleanups)
+                reply = yield call(journal_request(self._attempt))
+                cleanups = msgspec.json.decode(reply.body, type=RunJournal).cleanups or ()
+                has_cleanup = any(cleanup.message is not None for cleanup in cleanups)
         if has_cleanup:
             raise cancel
 
     def override_outcome(self, error: BaseException | None) -> None:
         """Call this when the function or the hooks have ended, and their steps too. Raises what counts instead."""
         if self.misfit is not None and not isinstance(error, (Suspended, KeyboardInterrupt, GeneratorExit)):
-            if isinstance(error, Exception) and refusal_in(error) is None:
+            if isinstance(error, Exception) and refusal_in(error) is None and not self.repeats_in_place:
                 self._attempt.warn_once("was already postponed when it raised %s.", described(error))
             raise Misfit(self.misfit)
         if not isinstance(error, Exception) or isinstance(error, Reject):
@@ -200,6 +219,11 @@ class DeliveryState:
             raise Reject(self.rejection) from error
         if self._endless_retry is not None and isinstance(error, Retry):
             raise Retry(error.delay, self._endless_retry) from error
+        if self._attempt.is_in_saga and is_closed_topic(error, self._attempt):
+            reason = described(error)
+            text = "is in a saga, so it runs again every %g s without using an attempt, until it can enqueue: %s"
+            self._attempt.warn_once(text, MEMORY_RETRY_S, reason)
+            raise Retry(MEMORY_RETRY_S, reason, count_attempt=False) from error
         if self._refused_step is not None and is_lack_of_memory(error):
             _log.warning(
                 "%s runs its step %r again in %g s, without using an attempt, because Redis is nearly full",
@@ -224,14 +248,28 @@ class DeliveryState:
             raise MisfitRetry(self.misfit, self._misfit_delay_s)
 
 
+def journal_request(attempt: Attempt) -> StepsRequest:
+    """Without `scoped`, a node would take this worker for one that does not know scoped names."""
+    return StepsRequest(scoped=True, **delivery_of(attempt.message))
+
+
 def is_stored_in_saga(attempt: Attempt) -> Flow[bool]:
     """For a run that may not have read its journal. If Redis cannot say, the job is assumed to be in a saga."""
     try:
-        reply = yield call(StepsRequest(**delivery_of(attempt.message)))
+        reply = yield call(journal_request(attempt))
     except SimpulError as error:
         return error.retry != "no"  # otherwise the delivery is lost
     journal = msgspec.json.decode(reply.body, type=RunJournal)
     return bool(journal.in_saga or journal.cleanups or journal.postpone_ms)
+
+
+def is_closed_topic(error: BaseException | None, attempt: Attempt) -> bool:
+    """Whether waiting helps. It may not if the job's own topic is full, because the job takes up room there."""
+    if isinstance(error, BaseExceptionGroup):
+        return all(is_closed_topic(member, attempt) for member in error.exceptions)
+    if isinstance(error, TopicFull):
+        return error.topic != attempt.message.topic
+    return isinstance(error, TopicPaused)
 
 
 def is_lack_of_memory(error: BaseException) -> bool:

@@ -20,10 +20,10 @@ from simpul.queue.failure import Reject
 from simpul.queue.message import Attempt, WorkerStopped
 from simpul.steps.effects import Waiters
 from simpul.steps.lifecycle.activities import CHILDREN, Activity, RunningSteps, resumed_scope
-from simpul.steps.lifecycle.delivery import DeliveryState
-from simpul.steps.lifecycle.pitfalls import Pitfalls
+from simpul.steps.lifecycle.delivery import DeliveryState, is_closed_topic
 from simpul.steps.lifecycle.refusals import refusal_in
 from simpul.steps.lifecycle.run_states import Misfit, Phase, RunEnded, Status, Suspended, after, retrieve_unwinding
+from simpul.steps.lifecycle.step_errors import StepErrors
 from simpul.steps.streams.emitter import Emitter
 from simpul.steps.streams.sender import StreamSender
 from simpul.tasks.runtime_client import RuntimeClient
@@ -68,7 +68,7 @@ class Run:
         self.attempt = attempt
         self.client = client
         self.patience_s = patience_s(visibility_s)
-        self.pitfalls = Pitfalls(attempt)
+        self.step_errors = StepErrors(attempt)
         self.lock_calls = LockCalls()
         self.pid = os.getpid()
         self._loop = asyncio._get_running_loop()
@@ -122,9 +122,7 @@ class Run:
     def fail(self, step: Activity, error: BaseException) -> None:
         self.delivery.on_step_error(step.name, error)
         if self.phase is not Phase.ENDED:
-            self.pitfalls.on_step_error(step.name, error)
-        if self.phase is Phase.RUNNING and isinstance(error, asyncio.CancelledError) and not self.is_stopping:
-            self.pitfalls.on_step_cancelled(step)
+            self.step_errors.on_step_error(step.name, error)
         if not isinstance(error, (Suspended, GeneratorExit)):
             self.void_output(step)
         self.steps.end(step)
@@ -316,7 +314,9 @@ class Run:
             self.phase = after(self.phase, "leave")
             is_active = bool(self.steps or self._tasks or self.emitter or self.delivery.status is Status.DECIDING)
         self.waiters.notify()
-        if self.last_requests or (error is not None and refusal_in(error) is not None):
+        if self.last_requests:
+            return True
+        if error is not None and (refusal_in(error) is not None or is_closed_topic(error, self.attempt)):
             return True
         return is_active and not isinstance(error, (KeyboardInterrupt, GeneratorExit))
 
@@ -331,10 +331,11 @@ class Run:
             _, request = self.last_requests.popitem()
             yield from request()
         yield from self.delivery.postpone_for_refusal(error)
+        yield from self.delivery.check_saga_for(error)
         yield from self.finish_stream(is_done=error is None or isinstance(error, AlreadyDone))
 
     def _finish_ending(self, error: BaseException | None) -> None:
-        self.pitfalls.on_end(error)
+        self.step_errors.on_end(error)
         if self.on_end is not None:
             self.on_end(error)
         self._scopes.pop()

@@ -9,12 +9,13 @@ from simpul.api_types import STEPS_MAX, Step
 from simpul.common.arguments.require_list import require_list
 from simpul.common.exceptions.misfit_errors import as_misfit
 from simpul.queue.failure import Reject
-from simpul.steps.lifecycle.activities import WAIT_FOR_ANY, Activity
+from simpul.steps.lifecycle.activities import WAIT_FOR_ANY, Activity, enclosing_steps
 from simpul.steps.replay.claims import Claims
 from simpul.steps.replay.misfits import Misfits
-from simpul.steps.storage.control_entries import NAME_BYTES_MAX
+from simpul.steps.storage.control_entries import NAME_BYTES_MAX, AnySignalEntry, parse_name
 from simpul.steps.storage.entries import kind_of
 from simpul.steps.storage.journal import Journal
+from simpul.steps.storage.scoped_names import below
 
 _SIGNALS_MAX = 100
 _CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
@@ -25,11 +26,22 @@ class Names:
         self._journal = journal
         self._misfits = misfits
         self._used = Claims()
-        self._used_cleanups = Claims()
+        self._holders: dict[str, int] = {}
+        """The number of the call that has each name."""
+        self._step_numbers: set[int] = set()
+        """Of the calls that have got their name. A thread of a pool may have the context of another job's step."""
         self._pending_waits: dict[str, tuple[str, list[str] | None]] = {}
         """The kind and signals of each wait that has not returned. A loop of races calls such a wait again."""
         self._repeated_sleep: str | None = None
         """Why a sleep was refused. `asyncio.wait` hides that error, and a loop around it would run without pauses."""
+
+    def name_in_journal(self, name: str, kind: str) -> str:
+        """A call inside a step is stored below that step. The step has loaded the journal already."""
+        enclosing = enclosing_steps.get()
+        if not enclosing or not self._journal.is_scoped or enclosing[-1].number not in self._step_numbers:
+            return name
+        require_name(name)
+        return name if is_named_after_signals(name, kind) else below(enclosing[-1].name, name)
 
     def reserve(self, activity: Activity) -> Step | None:
         """Reserves a name for this run. Returns the outcome to replay, if there is one."""
@@ -41,24 +53,24 @@ class Names:
             self._require_fit(activity, stored)
         is_pending_wait = self._pending_waits.get(name) == (kind, activity.signals)
         if not is_pending_wait and not self._used.claim(name):
-            problem = f"The step {name!r} is used twice in this job. {_advice_for_loop(activity)}"
-            if kind == "sleep":
-                self._repeated_sleep = problem
-            raise as_misfit(ValueError(problem))
+            raise self.used_twice(activity)
+        self._step_numbers.add(activity.number)
+        self._holders[name] = activity.number
         if kind in ("wait", WAIT_FOR_ANY):
             self._pending_waits[name] = kind, activity.signals
         return self._journal.earlier_outcome(name)
 
-    def reserve_cleanup(self, name: str) -> None:
-        """Cleanups have their own names, and do not count as steps."""
-        if not self._used_cleanups.claim(name):
-            raise ValueError(
-                f"The cleanup {name!r} is used twice in this job. In a loop, add the item's id to the name."
-            )
+    def used_twice(self, activity: Activity) -> Exception:
+        problem = f"The step {activity.name!r} is used twice in this job. {_advice_for_loop(activity)}"
+        if activity.kind == "sleep":
+            self._repeated_sleep = problem
+        return as_misfit(ValueError(problem))
 
     def release(self, step: Activity) -> None:
-        """Frees the name of a step that was not stored, so that the job may try it again."""
-        self._used.release(step.name)
+        """Frees the name of a call whose outcome the job has not got, so that the job may make it again."""
+        if self._holders.get(step.name) == step.number:
+            del self._holders[step.name]
+            self._used.release(step.name)
 
     def on_return(self, pause: Activity) -> None:
         self._pending_waits.pop(pause.name, None)
@@ -72,6 +84,11 @@ class Names:
             problem = f"{name!r} is stored as a {stored_kind} of this job. Give the {kind} another name."
             self._misfits.on_entry_error(activity, ValueError(problem))
             raise ValueError(problem)
+
+
+def is_named_after_signals(name: str, kind: str) -> bool:
+    """Such a wait has the same name inside a step, because a node matches a signal to it by that name."""
+    return kind == "wait" or (kind == WAIT_FOR_ANY and isinstance(parse_name(name), AnySignalEntry))
 
 
 def signal_names(names: Iterable[str]) -> list[str]:

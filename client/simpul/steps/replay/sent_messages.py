@@ -17,12 +17,13 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from simpul.api_types import SENT_RECORDS_BYTES_MAX, RunJournal, StepRequest, StepsRequest
+from simpul.api_types import SENT_RECORDS_BYTES_MAX, RunJournal, StepRequest
 from simpul.error import SimpulError
 from simpul.errors import ReceiptExpired
 from simpul.queue.settling import delivery_of
 from simpul.steps.effects import Pending, Start, Wait
 from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.delivery import journal_request
 from simpul.steps.lifecycle.run import Run
 from simpul.steps.lifecycle.run_states import Status
 from simpul.steps.storage.writer import StepWriter
@@ -94,7 +95,7 @@ class SentMessages:
             if load_journal is not None:
                 yield from load_journal
             else:
-                reply = yield call(StepsRequest(scoped=True, **delivery_of(self._run.attempt.message)))
+                reply = yield call(journal_request(self._run.attempt))
                 self.on_loaded(msgspec.json.decode(reply.body, type=RunJournal))
         except SimpulError as error:
             # A job that has acknowledged its message itself has no replay. Another client may lead to another cluster.

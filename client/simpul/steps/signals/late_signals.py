@@ -9,9 +9,10 @@ from functools import partial
 
 import msgspec
 
-from simpul.api_types import RunJournal, StepsRequest
+from simpul.api_types import RunJournal
 from simpul.error import SimpulError
 from simpul.queue.message import in_job_context
+from simpul.steps.lifecycle.delivery import journal_request
 from simpul.steps.lifecycle.run import Run
 from simpul.steps.storage.journal import Journal
 from simpul.transport.call import Reply, call
@@ -27,7 +28,7 @@ class LateSignalCheck:
         self._run = run
         self._loaded = journal.signals
         self._warn_of_unread = warn_of_unread
-        self._request = call(StepsRequest(**journal.receipt_fields), is_optional=True)
+        self._request = call(journal_request(run.attempt), is_optional=True)
         self._timeout_s = min(_TIMEOUT_S, (run.attempt.time_limit_s or math.inf) * _TIME_LIMIT_SHARE)
 
     @staticmethod

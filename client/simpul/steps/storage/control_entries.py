@@ -1,21 +1,23 @@
 """The entries whose names the client derives, and `parse_name`, which reads such a name.
 
-These names are a stored format, and all clients derive them in the same way. The first three kinds are stored as
-nested steps, so that no run is expected to ask for them.
+These names are a stored format, and all clients derive them in the same way. `ReceiveEntry` and `AnySignalEntry`
+are waits. The other kinds are stored as nested steps, so that no run is expected to ask for them.
 """
 
 from __future__ import annotations
 
-import hashlib
 import re
 from dataclasses import dataclass
 
 import msgspec
 
+from simpul.steps.storage.scoped_names import BELOW, BYTES_BEFORE_SUFFIX, below, fits, hash_of
+
 NAME_BYTES_MAX = 512
-_BYTES_BEFORE_SUFFIX = 480
 _ANY_SIGNAL = "any:"
 _INVALID_RESULT = " (invalid result)"
+_MOVED = " (moved)"
+_RETURNED_WAIT = re.compile(f"(.+){BELOW}wait ([0-9a-f]{{16}})")
 _NUMBERED = re.compile(r"(.+) \((failure|refusal|receive) (\d+)\)")
 
 
@@ -54,7 +56,38 @@ class InvalidResultEntry:
 
     @property
     def name(self) -> str:
-        return self.step.encode()[:_BYTES_BEFORE_SUFFIX].decode(errors="ignore") + _INVALID_RESULT
+        return self.step.encode()[:BYTES_BEFORE_SUFFIX].decode(errors="ignore") + _INVALID_RESULT
+
+
+@dataclass(frozen=True)
+class MoveEntry:
+    """`order > ship (moved)`: this call has taken over an entry after a deploy. The result is that entry's name."""
+
+    call: str
+
+    @property
+    def name(self) -> str:
+        return self.call + _MOVED
+
+
+@dataclass(frozen=True)
+class ReturnedWaitEntry:
+    """`approve > wait 2687f86ed6784b8a`: a wait that is named after its signals has returned inside the step."""
+
+    step: str
+    wait_hash: str
+
+    @classmethod
+    def of(cls, step: str, wait: str) -> ReturnedWaitEntry:
+        return cls(step, cls.hash_of(wait))
+
+    @staticmethod
+    def hash_of(wait: str) -> str:
+        return hash_of(wait)[:16]
+
+    @property
+    def name(self) -> str:
+        return below(self.step, f"wait {self.wait_hash}")
 
 
 @dataclass(frozen=True)
@@ -87,7 +120,9 @@ class AnySignalEntry:
         return _ANY_SIGNAL + self.signals
 
 
-ControlEntry = FailureEntry | RefusalEntry | InvalidResultEntry | ReceiveEntry | AnySignalEntry
+ControlEntry = (
+    FailureEntry | RefusalEntry | InvalidResultEntry | MoveEntry | ReturnedWaitEntry | ReceiveEntry | AnySignalEntry
+)
 _NUMBERED_KINDS: dict[str, type[FailureEntry | RefusalEntry | ReceiveEntry]] = {
     "failure": FailureEntry,
     "refusal": RefusalEntry,
@@ -105,14 +140,14 @@ def parse_name(name: str) -> ControlEntry | None:
         return _NUMBERED_KINDS[kind](subject, int(number))
     if name.endswith(_INVALID_RESULT):
         return InvalidResultEntry(name.removesuffix(_INVALID_RESULT))
+    if name.endswith(_MOVED):
+        return MoveEntry(name.removesuffix(_MOVED))
+    if returned := _RETURNED_WAIT.fullmatch(name):
+        return ReturnedWaitEntry(*returned.groups())
     if name.startswith(_ANY_SIGNAL):
         return AnySignalEntry(name.removeprefix(_ANY_SIGNAL))
     return None
 
 
-def hash_of(name: str) -> str:
-    return hashlib.sha256(name.encode()).hexdigest()
-
-
 def _shortened(name: str) -> str:
-    return name if len(name.encode()) <= _BYTES_BEFORE_SUFFIX else hash_of(name)
+    return name if fits(name) else hash_of(name)

@@ -17,7 +17,7 @@ from simpul.common.payload.values import Packed, pack_result, unpack_result
 from simpul.error import StepFailed
 from simpul.queue.failure import Reject
 from simpul.steps.lifecycle.activities import CHILDREN, WAIT_FOR_ANY
-from simpul.steps.storage import sdk_results
+from simpul.steps.storage import sdk_results, untyped_results
 from simpul.tasks.functions import TaskFunction
 
 _KIND_OF_STATE = {
@@ -25,7 +25,7 @@ _KIND_OF_STATE = {
     **dict.fromkeys(("sleeping", "slept"), "sleep"),
     **dict.fromkeys(("waiting", "received", "timed_out"), "wait"),
 }
-_PLAIN_TYPES = (bool, int, str)
+_PLAIN_TYPES = (bool, int)
 """JSON keeps their values as they are."""
 _result_types: WeakKeyDictionary[FunctionType, Any] = WeakKeyDictionary()
 
@@ -49,31 +49,31 @@ def is_open_pause(step: Step) -> bool:
     return step.state in ("sleeping", "waiting") and not is_open(step)
 
 
-def failure_of_step(step: Step, failure: StepFailure) -> StepFailed:
-    fields = {"step": step.name, "error_type": failure.type, "error": failure.error, "attempts": step.failed_attempts}
+def failure_of_step(step: Step, failure: StepFailure, given_name: str) -> StepFailed:
+    fields = {"step": given_name, "error_type": failure.type, "error": failure.error, "attempts": step.failed_attempts}
     detail = f"Step {step.name!r} has failed after {step.failed_attempts} attempt(s): {failure.type}: {failure.error}"
     return StepFailed(detail, "", fields)
 
 
-def packed_result(function: Callable[..., Any], result: Any) -> Packed:
+def packed_result(function: Callable[..., Any], result: Any, *, is_scoped: bool) -> Packed:
     """The JSON and the notes that are stored for a function's result. Raises what `encode` raises."""
     if result is None or type(result) in _PLAIN_TYPES:
         return Packed(encode(result))
     try:
         kind = _return_type(function)
     except Exception:  # an invalid annotation raises its error where the result is read
-        kind = None
+        return Packed(encode(result))
+    if kind is None and is_scoped:
+        return untyped_results.packed(result)
     return sdk_results.packed(result, kind) if has_sdk_model(kind) else pack_result(result, kind)
 
 
-def result_of(step: Step, function: Callable[..., Any], *, was_invalid: bool = False) -> Any:
+def result_of(step: Step, function: Callable[..., Any], *, is_scoped: bool, was_invalid: bool = False) -> Any:
     """The stored result as a value of the function's return type. So every run of a job gets the same form.
 
     Raises ValueChanged if that type reads another value than was stored, and Reject if it reads none.
     `was_invalid`: the run that stored the result has refused it, so this one must, too.
     """
-    if step.failure is not None:
-        raise failure_of_step(step, step.failure)
     raw = b"null" if step.result is msgspec.UNSET else step.result
     kind = None
     try:
@@ -81,7 +81,10 @@ def result_of(step: Step, function: Callable[..., Any], *, was_invalid: bool = F
         read = decode if was_invalid else sdk_results.read
         if not step.notes:
             return read(raw, kind)
-        return unpack_result(raw, kind, step.notes, f"the result of step {step.name}", read=read)
+        name = f"the result of step {step.name}"
+        if kind is None and is_scoped:
+            return untyped_results.read(raw, step.notes, name)
+        return unpack_result(raw, kind, step.notes, name, read=read)
     except ValueChanged:
         raise
     except (TypeError, ValueError) as error:

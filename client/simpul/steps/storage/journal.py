@@ -8,14 +8,15 @@ from typing import Any, NamedTuple
 import msgspec
 
 from simpul import api_types
-from simpul.api_types import STEPS_MAX, Step, StepsRequest
+from simpul.api_types import STEPS_MAX, Step
 from simpul.common.clock import steady_s
 from simpul.common.payload import decode
 from simpul.common.payload.values import Packed
 from simpul.queue import settling
 from simpul.steps.lifecycle.activities import Activity
+from simpul.steps.lifecycle.delivery import journal_request
 from simpul.steps.lifecycle.run import Run
-from simpul.steps.storage.control_entries import FailureEntry, parse_name
+from simpul.steps.storage.control_entries import ControlEntry, FailureEntry, parse_name
 from simpul.steps.storage.entries import is_open
 from simpul.steps.storage.failure_entries import StoredFailure, failures_in, in_order_of_events
 from simpul.steps.storage.writer import FailureWriter, StepWriter
@@ -33,8 +34,12 @@ class Journal:
     def __init__(self, run: Run) -> None:
         self.receipt_fields = settling.delivery_of(run.attempt.message)
         """The fields that name the delivery in each request."""
+        self.is_scoped = False
+        """False if a worker of 0.19.0 or earlier has stored a call first. The job then keeps that release's rules."""
         self.earlier_steps: dict[str, Step] = {}
         """The steps as this run has found them."""
+        self.control_entries: dict[str, ControlEntry] = {}
+        """Those among the nested `earlier_steps`, by name."""
         self.open_steps: dict[str, Step] = {}
         """The steps that wait for their next attempt or their children."""
         self.failures: dict[str, StoredFailure] = {}
@@ -54,9 +59,12 @@ class Journal:
         """The time of Redis minus `steady_s`."""
 
     def load(self) -> Flow[api_types.RunJournal]:
-        reply = yield call(StepsRequest(**self.receipt_fields))
+        reply = yield call(journal_request(self._run.attempt))
         stored = msgspec.json.decode(reply.body, type=api_types.RunJournal)
+        self.is_scoped = bool(stored.scoped)
         self.earlier_steps = {step.name: step for step in stored.steps}
+        nested = (step.name for step in stored.steps if step.nested)
+        self.control_entries = {name: entry for name in nested if (entry := parse_name(name))}
         self.open_steps = {step.name: step for step in stored.steps if is_open(step)}
         self.still_waiting = set(stored.still_waiting or ())
         self.children_may_share_key = bool(stored.children_may_share_key)
@@ -91,6 +99,10 @@ class Journal:
     def earlier_outcome(self, name: str) -> Step | None:
         stored = self.earlier_steps.get(name)
         return None if stored is None or stored.state in ("sleeping", "waiting") else stored
+
+    def was_begun(self, name: str) -> bool:
+        """Whether an earlier run has stored anything of this call: an outcome, an open entry, or a caught failure."""
+        return name in self.earlier_steps or FailureEntry(name, 1).name in self.earlier_steps
 
     def has_started_timer(self, name: str) -> bool:
         """Whether an earlier run has started this sleep, or the timeout of this wait."""

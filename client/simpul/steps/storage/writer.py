@@ -24,6 +24,7 @@ from simpul.common.payload.notes import Notes
 from simpul.common.payload.values import Packed
 from simpul.error import SimpulError
 from simpul.errors import FieldInvalid, JournalFull, PayloadTooLarge
+from simpul.queue.failure import Reject
 from simpul.queue.settling import delivery_of
 from simpul.steps.effects import Pending, Start
 from simpul.steps.lifecycle.activities import Activity, RunningSteps
@@ -54,8 +55,9 @@ class _Write(NamedTuple):
         return len(self.result) + (1 + len(self.notes) if self.notes else 0)
 
     def may_follow(self, first: _Write, left_bytes: int) -> bool:
-        """A request marks all of its steps as nested, or none."""
-        return self.size <= left_bytes and bool(self.step.parents) == bool(first.step.parents)
+        """A request marks all of its steps as nested, or none. Only its first step can be a pivot."""
+        has_same_flags = not self.step.is_pivot and bool(self.step.parents) == bool(first.step.parents)
+        return has_same_flags and self.size <= left_bytes
 
 
 class _Stored(Step, kw_only=True):
@@ -76,16 +78,29 @@ class StepWriter:
     def store(self, step: Activity, pack: Callable[[], Packed]) -> Flow[Step]:
         """The write continues if the caller is cancelled, and the step counts as running until it has ended."""
         run_ms = step.run_ms()
-        json, notes, _ = self._packed(step, pack)
+        try:
+            json, notes, _ = self._packed(step, pack)
+        except Exception:
+            if step.is_pivot:
+                yield from self.submit(step, self.drop_cleanups(step))
+            raise
         write = _Write(step, run_ms, msgspec.Raw(json), notes or msgspec.UNSET, Pending())
         yield from self._enqueue(step, write)
         return cast(Step, (yield write.stored))
 
-    def store_marker(self, step: Activity, entry: ControlEntry) -> Flow[None]:
-        """Stores an empty entry about the step. An async step does not wait for that, so it returns in order."""
+    def store_marker(self, step: Activity, entry: ControlEntry, result: str | None = None) -> Flow[None]:
+        """Stores an entry about a call. An async call does not wait for that, so it returns in order."""
         marker = step.inner_entry(entry.name, step.task)
+        write = _Write(marker, None, msgspec.Raw(msgspec.json.encode(result)), msgspec.UNSET, Pending())
         with self._run.steps.while_running(marker):
-            yield from self._enqueue(marker, _Write(marker, None, msgspec.Raw(b"null"), msgspec.UNSET, Pending()))
+            yield from self._enqueue(marker, write)
+
+    def drop_cleanups(self, pivot: Activity) -> Flow[None]:
+        """For a pivot whose work is done, but whose result is not stored now."""
+        delivery = delivery_of(self._run.attempt.message)
+        request = StepRequest(name=pivot.name, result=msgspec.Raw(b"null"), pivot_only=True, **delivery)
+        yield from self.write(call(request), f"the cleanups before step {pivot.name} cannot be dropped")
+        self._run.delivery.has_cleanup = False
 
     def submit(self, step: Activity, requests: Flow[Result]) -> Flow[Result]:
         """Like `store`, for any other requests of a step."""
@@ -163,12 +178,13 @@ class StepWriter:
                 notes=first.notes,
                 run_ms=first.run_ms,
                 following=following or None,
+                pivot=first.step.is_pivot or None,
                 **delivery_of(self._run.attempt.message),
             )
         )
         problem = f"result of step {name} cannot be stored"
         try:
-            body = yield from self.write(request, problem, step=first.step, is_shared=bool(following))
+            body = yield from self._write_results(request, problem, first.step, is_shared=bool(following))
             stored = msgspec.json.decode(body, type=_Stored)
         except BaseException as error:
             if following and isinstance(error, SimpulError) and error.retry == "no":
@@ -184,6 +200,17 @@ class StepWriter:
                 write.stored.set(step)
         for write in batch:
             self._run.steps.end(write.step)
+
+    def _write_results(self, request: Call, problem: str, first: Activity, *, is_shared: bool) -> Flow[bytes]:
+        try:
+            body = yield from self.write(request, problem, step=first, is_shared=is_shared)
+        except Reject:
+            if first.is_pivot:
+                yield from self.drop_cleanups(first)
+            raise
+        if first.is_pivot:
+            self._run.delivery.has_cleanup = False
+        return body
 
     def _post(self, request: Call, step: Activity | None) -> Flow[bytes]:
         """A stored step emits nothing again. So if its items may be lost, the same request stores a gap."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from functools import partial
 
 from simpul.common.clock import steady_s
@@ -44,6 +45,16 @@ class Idleness:
             yield LetOthersRun(thread_wait_s)
         else:
             yield from self._order.of(caller.task).until_quiet()
+
+    def until_caught_up(self, call: Activity, position: float = math.inf) -> Flow[None]:
+        """Like `until_quiet`, before a call that has not begun. The job is not suspended without that call, and the
+        stored outcomes from `position` on do not overtake it.
+        """
+        with self._run.steps.while_running(call):
+            if call.task is None:
+                yield LetOthersRun(_THREAD_CONTINUE_S)
+            else:
+                yield from self._order.of(call.task).until_quiet_before(position)
 
     def while_busy(self, pause: Activity, ends_at: float) -> Flow[None]:
         """Like `until_idle`, but it stops waiting at `ends_at`, and abandons no step."""

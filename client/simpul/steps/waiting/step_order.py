@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import heapq
+import math
 from collections import defaultdict
 from contextvars import Context, ContextVar, copy_context
 from itertools import count
@@ -66,6 +67,8 @@ class LoopOrder:
         """How many steps wait for the journal, and so do not know their position yet."""
         self._waiting: list[_Outcome] = []
         """A heap."""
+        self._barriers: list[float] = []
+        """The positions of the outcomes that calls may be about to take over. No later one returns meanwhile."""
         self._arrivals = count()
         self._last = _NOTHING_RETURNED
         self._iterations = 0
@@ -86,8 +89,19 @@ class LoopOrder:
 
     def until_quiet(self) -> Flow[None]:
         """Waits until no step is left to return, and the code after the last one has had time to start the next."""
+        return self._until_quiet(math.inf)
+
+    def until_quiet_before(self, position: float) -> Flow[None]:
+        """Like `until_quiet`, but the steps after this position wait meanwhile."""
+        self._barriers.append(position)
+        try:
+            yield from self._until_quiet(position)
+        finally:
+            self._barriers.remove(position)
+
+    def _until_quiet(self, position: float) -> Flow[None]:
         last = None
-        while self._waiting or last != self._last:
+        while last != self._last or (self._waiting and self._waiting[0].position < position):
             last = self._last
             yield Sleep(POLL_S) if self._is_delayed else LetOthersRun(0)
 
@@ -122,7 +136,8 @@ class LoopOrder:
             return
         self._is_delayed = False
         self._iterations += 1
-        if not self.loading and ((is_next and self._is_job_idle(loop)) or self._iterations > LOOP_ITERATIONS):
+        is_held_back = self.loading or first.position > min(self._barriers, default=math.inf)
+        if not is_held_back and ((is_next and self._is_job_idle(loop)) or self._iterations > LOOP_ITERATIONS):
             heapq.heappop(self._waiting)
             self._on_returned(first.position, first.task)
             first.released.set(None)

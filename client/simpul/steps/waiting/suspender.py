@@ -66,7 +66,6 @@ class Suspender:
         if response.suspended:
             self._warn_of_unacquired_lock()
             self._warn_of_abandoned_step(request)
-            self._run.pitfalls.warn_of_cancelled_children()
             raise self._run.delivery.suspend()
         self._has_ended_call = True
         self._journal.record(response)

@@ -245,7 +245,7 @@ async def test_wait_inside_a_leftover_step_does_not_hide_the_outcome_of_the_func
     async with workers_of(asp):
         with pytest.raises(JobFailed, match="no such customer"):
             await result_of(job)
-    assert job.status().steps == {"inner": "done"}
+    assert job.status().steps == {"outer > inner": "done"}
 
 
 @pytest.mark.parametrize("is_pending", [False, True])

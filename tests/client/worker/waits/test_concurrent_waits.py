@@ -39,7 +39,7 @@ def test_threads_sleep_and_wait_at_once(sp: SimpulFixture) -> None:
 
     has_met = False
     job = start(sp, sp, function)
-    assert job.status().steps == {"approved": "waiting", "a": "sleeping", "b": "sleeping"}
+    assert job.status().steps == {"approved": "waiting", "around a > a": "sleeping", "around b > b": "sleeping"}
     pass_hour(sp)
     has_met = True
     job.signal("approved", 1)
@@ -67,7 +67,7 @@ def test_export_has_the_latest_format_from_its_first_line(sp: SimpulFixture) -> 
     pass_hour(sp)
     file = io.BytesIO()
     sp.topic("jobs").export_to(file)
-    assert re.findall(rb'"simpul_export":(\d+)', file.getvalue()) == [b"7"]
+    assert re.findall(rb'"simpul_export":(\d+)', file.getvalue()) == [b"8"]
 
 
 def test_losers_of_a_loop_of_races_do_not_count_as_steps(sp: SimpulFixture, asp: AsyncSimpul) -> None:
@@ -247,23 +247,3 @@ def test_common_deadline_is_silent(sp: SimpulFixture, asp: AsyncSimpul, caplog: 
     pass_hour(sp)
     gc.collect()
     assert (job.result(0), caplog.messages) == (None, [])
-
-
-@pytest.mark.parametrize(("then", "warnings"), [("step", 1), ("sleep", 1), ("return", 0)])
-def test_cancelled_child_warns_if_the_job_continues(
-    sp: SimpulFixture, asp: AsyncSimpul, caplog: Log, then: str, warnings: int
-) -> None:
-    @asp.task("flights")
-    async def book() -> None:
-        await current_job().await_signal("never")
-
-    async def trip() -> None:
-        job = current_job()
-        await race(job.achild("flight", book.call()), job.asleep("timeout", HOUR_S))
-        if then != "return":
-            await (job.astep("refund", asyncio.sleep, 0) if then == "step" else job.asleep("later", HOUR_S))
-
-    start(sp, asp, trip)
-    assert caplog.messages == []
-    pass_hour(sp)
-    assert caplog.text.count("cancelled its call of the children 'flight'") == len(caplog.messages) == warnings
