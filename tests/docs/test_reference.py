@@ -96,6 +96,7 @@ OTHER_WORDS = {
     # what django-redis and django-environ call things
     *("delete_pattern", "expire_at", "get_redis_connection", "ignore_key_check", "iter_keys", "pexpire_at"),
     *("incr_version", "key_prefix", "replace_ttl", "CACHE_URL", "CLIENT_CLASS", "IGNORE_EXCEPTIONS"),
+    "SIMPUL_WORKER_CHECK",
     "SIMPUL_WORKER_STOP_TIMEOUT",
     "SIMPUL_WORKER_CHILD",  # what a worker sets for its children
     *("after_commit", "before_commit", "begin_nested", "schema_translate_map"),  # of SQLAlchemy

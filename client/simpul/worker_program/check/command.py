@@ -13,6 +13,7 @@ from simpul.common.output.wording import counted
 from simpul.error import SimpulError
 from simpul.errors import ScopeMissing
 from simpul.tasks.functions import TaskTable
+from simpul.worker.checks.rival_workers import refuse_rival_workers
 from simpul.worker.checks.start_checks import require_all_decorators
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker_program.check.topic_check import TopicCheck, label_of
@@ -54,6 +55,7 @@ class DeployCheck:
         """Returns no workers if the program could not start, or has no tasks."""
         try:
             workers = program.load()
+            refuse_rival_workers(workers)
             for worker in workers:
                 require_all_decorators(worker)
         except (NoWorkers, WorkersInDeployCheck) as error:
