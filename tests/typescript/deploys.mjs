@@ -26,14 +26,16 @@ async function approvedOrder(t, { holdsCleanup = true } = {}) {
 }
 
 const newKind = ({ sleep }) => sleep("charge", 1);
-const race = (job) => Promise.race([newKind(job), job.waitFor("approved")]);
+/** Inside a step, only a wait keeps its name. */
+const newWait = ({ waitFor }) => waitFor("charge");
+const race = (job) => Promise.race([newWait(job), job.waitFor("approved")]);
 const OTHER_KIND = /"charge" is stored as a step/;
 
 for (const [title, code, name, reason = OTHER_KIND] of [
   ["its task is unknown", undefined, "renamed", /unknown task run/],
   ["a step has another kind", newKind],
   ["the function catches errors", (job) => newKind(job).catch(() => Promise.reject(new Reject("no")))],
-  ["a retried step encloses the misfit", (job) => job.retrying({ attempts: 1 }).step("pay", () => newKind(job))],
+  ["a retried step encloses the misfit", (job) => job.retrying({ attempts: 1 }).step("pay", () => newWait(job))],
   ["another branch wins a race", (job) => race(job).then(() => job.step("undo", () => 0))],
   ["another branch wins a race in a step", (job) => job.step("pay", () => race(job))],
 ]) {
@@ -94,7 +96,7 @@ test("a misfit in a hook postpones the job", async (t) => {
 test("a parent with a cleanup is postponed if it lacks the calls for its remaining children", async (t) => {
   const step = { name: "scans", state: "waiting", children: { topic: "t", count: 2, published: 1 } };
   const { sent } = await mockWorker(t, ({ children }) => children("scans", []), {
-    "/queue/steps": () => [200, { steps: [step], signals: [], cleanups: [{ name: "refund", released: false }] }],
+    "/queue/steps": () => [200, { steps: [step], signals: [], cleanups: [{ name: "refund", released: false, message: {} }] }],
     "/queue/children": () => [200, { step, next_offset: 1 }],
   });
   const { delay_ms, count_attempt, error } = (await sent("/queue/nack")).body;

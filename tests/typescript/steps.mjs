@@ -40,7 +40,7 @@ test("the stored traceback names the step that threw the job's error", async (t)
   const reject = (cause) => Promise.reject(new Reject("gave up", { cause }));
   assert.equal(
     await stepAfter(({ step }) => step("outer", () => step('ship "$&"', ship)).catch(reject)),
-    '"ship \\"$&\\""',
+    '"outer > ship \\"$&\\""',
   );
   assert.equal(await stepAfter(({ step }) => step("ship", ship).catch(() => reject())), undefined);
 });
@@ -319,10 +319,9 @@ test("a step is stored after an outage, and does not run again", async (t) => {
   assert.equal(requests.filter(({ path }) => path === "/queue/step").length, 2);
 });
 
-test("a suspension releases the locks of withLock after their steps, but no lock of acquire", async (t) => {
-  let kept;
+test("a suspension releases the locks of withLock and acquire after their steps", async (t) => {
   const context = await durable(t, async ({ step, waitFor }) => {
-    kept = await sp.acquire("acquired");
+    await sp.acquire("acquired");
     const approval = waitFor("approved");
     await sp.withLock("outer", () =>
       sp.withLock(["inner 1", "inner 2"], async (held) => {
@@ -336,8 +335,7 @@ test("a suspension releases the locks of withLock after their steps, but no lock
   await context.stopsAt("approved");
   await worker.stop();
   assert.deepEqual(events, [true, "lock_lost"]);
-  assert.deepEqual([await isFree(sp, ["outer", "inner 1", "inner 2"]), await isFree(sp, "acquired")], [true, false]);
-  await kept.release();
+  assert.deepEqual([await isFree(sp, ["outer", "inner 1", "inner 2"]), await isFree(sp, "acquired")], [true, true]);
 });
 
 test("branches that sleep under the same lock do not wait for each other", async (t) => {
@@ -384,7 +382,7 @@ test("a failed run releases the lock of a stopped branch for a running step that
     const held = gate();
     const locked = (work) => context.sp.withLock("account", { waitMs: Infinity }, work);
     await Promise.all([
-      locked(() => (held.open(), step("a", () => roundTrips(context)).then(() => step("b", () => 1)))),
+      locked(() => (held.open(), step("a", () => roundTrips(context)).then(() => attempt === 1 && step("b", () => 1)))),
       step("pay", () => held.opened.then(() => locked(() => context.events.push(`pay ${attempt}`)))),
       step("check", () => held.opened.then(() => assert.ok(attempt > 1))),
     ]);
@@ -423,7 +421,8 @@ test("a hook may sleep before the function, and run steps around and after it", 
     await step("around", run);
     await step("after", () => 2);
   });
-  const expected = { before: "slept", nap: "slept", work: "done", around: "done", after: "done" };
+  const inner = { "around > nap": "slept", "around > work": "done" };
+  const expected = { before: "slept", ...inner, around: "done", after: "done" };
   assert.deepEqual([await job.result(), await steps()], [1, expected]);
 });
 

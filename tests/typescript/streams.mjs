@@ -66,7 +66,8 @@ test("a value belongs to the innermost step, also beside a concurrent step and u
     });
     emit(6);
   });
-  const inner = ["begin left", "left: 2", "begin right", "right: 3", "left: 4"];
+  const [left, right] = ["outer > left", "outer > right"];
+  const inner = [`begin ${left}`, `${left}: 2`, `begin ${right}`, `${right}: 3`, `${left}: 4`];
   assert.deepEqual(await read(job), ["begin outer", "outer: 1", ...inner, "outer: 5", "begin null", "null: 6"]);
   assert.deepEqual(log.warnings, []);
 });

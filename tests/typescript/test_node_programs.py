@@ -22,6 +22,10 @@ SUITES = [
     "task-retries.mjs",
     "fail-open.mjs",
     "sends-outside-steps.mjs",
+    "nested-calls.mjs",
+    "limiters.mjs",
+    "pivots.mjs",
+    "backoffs.mjs",
 ]
 
 

@@ -132,3 +132,15 @@ test("a reader follows a stream across a sleep that advance ends", async (t) => 
   }
   assert.deepEqual(seen, ["begin", "today", "begin", "tomorrow"]);
 });
+
+test("idle and advance skip a backoff that would wait in memory", async (t) => {
+  const tasks = client(t, { urls: server.url }).sp.tasks("backoffs", { keepMs: DAY_MS });
+  let attempts = 0;
+  const ship = () => (++attempts === 1 ? Promise.reject(new Retry("busy", { delayMs: 300_000 })) : attempts);
+  tasks.worker({ run: () => currentJob().retrying().step("ship", ship) }, { visibilityMs: 600_000 });
+  const job = await tasks.enqueue("run", []);
+  await server.idle("backoffs");
+  assert.equal(attempts, 1);
+  await server.advance(300_000);
+  assert.equal(await job.result(), 2);
+});

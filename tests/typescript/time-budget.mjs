@@ -80,7 +80,7 @@ test("a step whose error is caught is no progress", async (t) => {
 test("a job is not requeued inside a step or under a lock", async (t) => {
   const { tasks, invoke } = timerFunction(t, async ({ sp, job, endBudget, step }) => {
     await job.step("first", endBudget);
-    await sp.withLock("budget lock", async () => {
+    await sp.withLock("budget lock", { shared: true }, async () => {
       await step("locked 1");
       await step("locked 2");
     });

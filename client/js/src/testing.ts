@@ -16,6 +16,7 @@ import { consoleLog, Logger } from "./common/log";
 import { checkOptions } from "./common/options";
 import { testFailures, UnreportedFailures } from "./common/test-failures";
 import { readTopic } from "./queue/settings";
+import { suspendBackoffs } from "./steps/waiting/idle-slot";
 import { refusalOf } from "./transport/refusals";
 import { findAddresses } from "./transport/settings";
 import { Transport } from "./transport/transport";
@@ -128,6 +129,7 @@ function timeControls(url: string, failures: UnreportedFailures): Pick<TestServe
       if (typeof ms !== "number" || !(ms >= 0 && ms <= ADVANCE_MS_MAX)) {
         throw new TypeError(`advance takes milliseconds from 0 to 100 years, or a later Date, and not ${inspect(by)}`);
       }
+      await suspendBackoffs();
       advanced.ms += ms; // first, because the jobs that become due may take locks
       if ((await move(url, Math.ceil(ms))).is_done) return;
       throw new Error("The time has moved, but the server has not finished the work that is due. Take smaller steps.");
@@ -137,6 +139,7 @@ function timeControls(url: string, failures: UnreportedFailures): Pick<TestServe
       const { throwOnFailure, ...others } = options;
       const source = { topic, ...others };
       const isIdle = async () => {
+        await suspendBackoffs();
         const { ready, inflight } = await readTopic(transport, source);
         return ready + inflight === 0;
       };

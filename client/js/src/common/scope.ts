@@ -10,6 +10,18 @@ import { shared } from "./shared";
 /** A "phase" is the job's function, or the hooks around it. An "attempt" of a step is open only after its timeout. */
 export type ScopeKind = "phase" | "step" | "attempt" | "sleep" | "wait" | "cleanup" | "lock";
 
+/** A lock that no other owner can hold at the same time. */
+export interface ExclusiveHold {
+  readonly name: string;
+  /** 0 once it is released or lost. */
+  readonly leftMs: number;
+}
+
+/** What `acquire()` has granted. */
+export interface AcquiredHold extends ExclusiveHold {
+  revoke(reason: string): Promise<void>;
+}
+
 const storage = shared("currentScope", () => new AsyncLocalStorage<Scope>());
 
 /** The innermost scope of the calling code. Undefined outside of jobs. */
@@ -31,6 +43,8 @@ export class Scope {
   startedAt: number;
   /** Whether a call in it has used a name of the journal. */
   hasNestedSteps = false;
+  /** Whether its work has settled. A suspension closes it before that. */
+  hasEnded = false;
   /** The run has stopped waiting for it. */
   isAbandoned = false;
   /** A step that is being stored, or a lock that is being released, does not wait for the loser of a race in it. */
@@ -43,6 +57,10 @@ export class Scope {
   mayBeFree = false;
   /** For a lock that is held: releases it without waiting for its function. */
   release: (() => Promise<void>) | undefined;
+  /** For a lock that is held exclusively. */
+  exclusiveHold: ExclusiveHold | undefined;
+  /** For the outermost scope: called by `acquire()`, which awaits what the returned function returns for its hold. */
+  onAcquire: ((isExclusive: boolean) => (hold: AcquiredHold) => Promise<void> | undefined) | undefined;
   /** For a lock that is held or requested: asks its function to stop, and keeps the lock. */
   abortWork: ((reason: Error) => void) | undefined;
   /** For the outermost scope: what the job has sent outside of steps, while a replay may follow. */
@@ -59,7 +77,8 @@ export class Scope {
 
   constructor(
     readonly kind: ScopeKind,
-    readonly name: string,
+    /** For a call: its name in the journal, which is final only when that is loaded. */
+    public name: string,
     readonly parent?: Scope,
   ) {
     this.open = parent?.open ?? new Set();
@@ -113,14 +132,20 @@ export class Scope {
     try {
       return await scope.enter(() => work(scope));
     } finally {
-      scope.close();
+      scope.end();
     }
+  }
+
+  end(): void {
+    this.hasEnded = true;
+    this.close();
   }
 
   /** Sockets and timers that were created in it keep it alive, so it drops the lock and its signal's listeners. */
   close(): void {
     this.release = undefined;
     this.abortWork = undefined;
+    this.exclusiveHold = undefined;
     this.open.delete(this);
     this.changed.notify();
   }

@@ -44,8 +44,9 @@ export class JobCalls {
   }
 
   onJobReturned(): Promise<void> {
-    const { replayCheck, log, run, journal } = this.steps;
-    replayCheck.warnOfUnasked(log, run.owner.label, journal.earlierSteps);
+    const { replayCheck, log, run, journal, movedCalls } = this.steps;
+    const expected = [...journal.earlierSteps].filter(({ name }) => !movedCalls.isTakenOver(name));
+    replayCheck.warnOfUnasked(log, run.owner.label, expected);
     return this.waits.warnOfUnreadSignals();
   }
 }

@@ -26,6 +26,10 @@ export class Budget {
     return now() >= this.endsAt;
   }
 
+  get leftMs(): number {
+    return this.endsAt - now();
+  }
+
   /** Applies the budget to the workers, also to those that start later. Resolves at its end, or with the signal. */
   async watch(workers: ReadonlySet<BudgetWorker>, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {

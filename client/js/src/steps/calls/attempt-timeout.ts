@@ -39,7 +39,7 @@ export async function withTimeout(
         controller.abort(error);
       });
       const working = new Promise((settle) => settle(attempt.enter(() => work({ signal: controller.signal }))));
-      void working.then(resolve, reject).then(() => attempt.close());
+      void working.then(resolve, reject).then(() => attempt.end());
     });
   } finally {
     run.attemptTimeouts.delete(attempt);

@@ -3,7 +3,7 @@
 import { type EncodingContext, prepareCall } from "../../queue/outgoing";
 import { cleanupNamed } from "../../queue/publish-span";
 import { checkCall, type TaskCall } from "../../tasks/task-call";
-import { checkName } from "../replay/names";
+import { checkName } from "../storage/names";
 import type { Steps } from "../steps";
 
 /** A cancelled job still stores it, because the work that it undoes may be done. */
@@ -13,9 +13,12 @@ export function onFailure(steps: Steps, name: string, cleanup: TaskCall): Promis
     checkName(name, "cleanup");
     const message = encodeCleanup(steps.context, run.owner.message.topic, name, cleanup);
     steps.pitfalls.hasCleanup = true;
-    await steps.open("cleanup", name, call, async (scope) => {
+    await steps.open("cleanup", name, { call }, async (scope) => {
       while (openCalls.suspending) await openCalls.suspending;
-      await steps.stored(scope, () => journal.storeCleanup(name, message));
+      await steps.stored(scope, async () => {
+        const newName = steps.cleanupNames.reserve(scope, cleanup);
+        if (newName !== undefined) await journal.storeCleanup(newName, message);
+      });
     });
   });
 }

@@ -1,7 +1,7 @@
 /** The attempts and delays of a step that is retried by itself. */
 
-import { causesOf, errorSummary, fieldOf } from "../../common/error-text";
-import { isStoreFull, Reject, Retry, storedFailureIn } from "../../common/errors";
+import { errorSummary, fieldOf } from "../../common/error-text";
+import { Reject, Retry, storedFailureIn } from "../../common/errors";
 import { checkOptionsWithTimeout, checkPositiveInteger } from "../../common/options";
 import type { RetryingOptions } from "../../tasks/message";
 
@@ -31,12 +31,6 @@ export class RetryPolicy {
     const requestedMs = error instanceof Retry ? error.delayMs : undefined;
     return Math.ceil(Math.min(requestedMs ?? backoffMs * (0.8 + Math.random() * 0.2), DELAY_MS_MAX));
   }
-}
-
-/** Whether the error uses an attempt of its step. The others postpone the job, as in a plain step. */
-export function countsAsAttempt(error: unknown): boolean {
-  if (error instanceof Retry) return error.countAttempt;
-  return error instanceof Reject || !causesOf(error).some(isStoreFull);
 }
 
 /** What the journal keeps of an error. A subclass that sets no `name` is known by the name of its class. */

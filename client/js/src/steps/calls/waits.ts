@@ -1,22 +1,28 @@
 /** The sleeps of a job, and its waits for signals. */
 
-import { createHash } from "node:crypto";
-
 import { asSimpulError, SimpulError } from "../../common/errors";
 import { checkOptionsWithTimeout } from "../../common/options";
 import type { ReceivedSignal } from "../../tasks/message";
+import type { Scope } from "../../common/scope";
 import { unwrap } from "../../tasks/transformer";
-import { checkName, NAME_BYTES_MAX } from "../replay/names";
+import { isNamedAfterSignals } from "../replay/call-places";
+import { checkName, NAME_BYTES_MAX, sha256 } from "../storage/names";
 import { SignalQueues } from "../signals/signal-queues";
 import type { Steps } from "../steps";
-import type { OpenCall, Step } from "../storage/journal";
+import type { OpenCall, Step, StepKind } from "../storage/journal";
 
 const SIGNALS_MAX = 100;
+
+interface PendingWait {
+  outcome: Promise<Step>;
+  /** The step around each of its calls, or undefined for a call outside of steps. */
+  callers: Set<Scope | undefined>;
+}
 
 export class Waits {
   private readonly signalQueues = new SignalQueues();
   /** The waits that have not returned, by name and signals. A loop of races calls such a wait again. */
-  private readonly pendingWaits = new Map<string, Promise<Step>>();
+  private readonly pendingWaits = new Map<string, PendingWait>();
 
   constructor(private readonly steps: Steps) {}
 
@@ -79,17 +85,31 @@ export class Waits {
   }
 
   private joinWait(wait: OpenCall): Promise<Step> {
-    const key = JSON.stringify([wait.name, wait.signals]);
+    const { name, signals } = wait;
+    const kind = kindOfPause(wait);
+    const caller = this.steps.run.callerScope;
+    checkName(name, "step");
+    const key = JSON.stringify([this.steps.nameOf(kind, name), signals]);
     const pending = this.pendingWaits.get(key);
-    if (pending) return pending.finally(this.steps.run.callerScope.block());
-    const started = this.pause(wait).finally(() => this.pendingWaits.delete(key));
-    this.pendingWaits.set(key, started);
-    return started;
+    if (pending) {
+      pending.callers.add(caller.step);
+      return pending.outcome.finally(caller.block());
+    }
+    const callers = new Set([caller.step]);
+    const mark = (outcome: Step) => {
+      if (!isNamedAfterSignals(kind, name) || callers.has(undefined)) return outcome;
+      for (const step of callers) if (!step!.isClosed) this.steps.waitMarkers.onReturn(name, step!);
+      return outcome;
+    };
+    const returned = this.pause(wait).then(mark);
+    const outcome = returned.finally(() => this.pendingWaits.delete(key));
+    this.pendingWaits.set(key, { outcome, callers });
+    return outcome;
   }
 
   private pause(pause: OpenCall): Promise<Step> {
-    return this.steps.openStep(pause.signals ? "wait for any" : pause.kind, pause.name, async (scope) => {
-      return (await this.steps.openCalls.awaitOutcome(scope, pause))!;
+    return this.steps.openStep(kindOfPause(pause), pause.name, async (scope) => {
+      return (await this.steps.openCalls.awaitOutcome(scope, { ...pause, name: scope.name }))!;
     });
   }
 
@@ -100,6 +120,10 @@ export class Waits {
     const transformer = this.steps.run.settings.transformers.get(topic);
     return transformer ? unwrap(transformer, stored, topic) : this.steps.unwrap(stored);
   }
+}
+
+function kindOfPause({ kind, signals }: OpenCall): StepKind {
+  return signals ? "wait for any" : kind;
 }
 
 /** In the order of their code points, as in Python. */
@@ -115,7 +139,7 @@ function distinctSignals(names: readonly string[]): string[] {
 function nameOfWait(signals: string[]): string {
   const json = JSON.stringify(signals);
   const fits = Buffer.byteLength(`any:${json}`) <= NAME_BYTES_MAX;
-  return `any:${fits ? json : createHash("sha256").update(json).digest("hex")}`;
+  return `any:${fits ? json : sha256(json)}`;
 }
 
 /** A time that has passed counts as 0, so that a job may sleep until a moment that it computes. */

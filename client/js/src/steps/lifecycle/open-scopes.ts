@@ -1,6 +1,7 @@
 /** Waits for the steps and locks that a run has open: before it is suspended, and when its function has ended. */
 
 import { nextIteration, now, waitAtMost } from "../../common/clock";
+import type { Condition } from "../../common/condition";
 import type { Logger } from "../../common/log";
 import type { Scope } from "../../common/scope";
 import type { StepOrder } from "../waiting/step-order";
@@ -37,6 +38,11 @@ export class OpenScopes {
     private readonly root: Scope,
     private readonly log: Logger,
   ) {}
+
+  /** Notified when a scope ends or becomes blocked. */
+  get changed(): Condition {
+    return this.root.changed;
+  }
 
   /** The name of a lock that a branch still acquires, and that no other branch holds. */
   get unacquiredLock(): string | undefined {

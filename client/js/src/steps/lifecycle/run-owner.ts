@@ -15,7 +15,7 @@ export interface RunSettings {
   visibilityMs: number;
   timeLimitMs: number;
   /** Set by `runWorkers`, when jobs may already be running. */
-  budget?: { readonly hasEnded: boolean };
+  budget?: { readonly hasEnded: boolean; readonly leftMs: number };
 }
 
 /** What a run needs of its delivery. */
@@ -46,6 +46,10 @@ export interface RunOwner {
   isInSaga: boolean;
   /** Whether a cleanup may wait for the job's end. For a child without steps, this asks the cluster. */
   mayPrecedeCleanup(): Promise<boolean>;
+  /** Lets the worker start another job meanwhile. */
+  freeSlot(): void;
+  /** Resolves when the job has a slot again. `Slots.reclaim` describes the bounds. */
+  reclaimSlot(briefMs: number, longestMs: number): Promise<void>;
   interrupt(reason: SimpulError): void;
   /** Stores the last progress, within a bounded time. Undefined if there is none to wait for. */
   flushProgress(): Promise<void> | undefined;

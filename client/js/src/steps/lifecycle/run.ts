@@ -6,8 +6,8 @@
  */
 
 import { after, clearTimeout, now } from "../../common/clock";
-import { causesOf, errorSummary } from "../../common/error-text";
-import { isStoreFull, Reject, Retry, SimpulError } from "../../common/errors";
+import { errorSummary } from "../../common/error-text";
+import { type Reject, SimpulError } from "../../common/errors";
 import type { Logger } from "../../common/log";
 import { refusalIn } from "../../common/refusal";
 import { currentScope, Scope } from "../../common/scope";
@@ -16,6 +16,7 @@ import { UnknownTask } from "../../tasks/failure";
 import { awaitJobFunction } from "./awaiters";
 import { BusyLocks } from "../waiting/busy-locks";
 import { Emitter } from "../streams/emitter";
+import { BACK_PRESSURE_DELAY_MS, BackPressure } from "./back-pressure";
 import { OpenScopes } from "./open-scopes";
 import { RunLocks } from "./run-locks";
 import type { RunOwner, RunSettings, SentRecords, Suspension } from "./run-owner";
@@ -34,8 +35,6 @@ export const BRIEF_WAIT_MS = 1_000;
 export const UNWIND_MS = 2_000;
 /** Waits for steps end this long before the time limit, but at most a tenth of it, so the job keeps its outcome. */
 const TIME_LIMIT_MARGIN_MS = 1_000;
-/** The delay of a job whose step could not write, because Redis is nearly full. */
-const STORE_FULL_DELAY_MS = 10_000;
 
 /** What a run needs to know of its stored failures when its function has ended. */
 interface StoredFailures {
@@ -92,8 +91,7 @@ export class Run {
   private rootWork: Promise<unknown> | undefined;
   /** A step that outlasted the function has a result that cannot be stored. A retry would only repeat its work. */
   private leftoverRejection: Reject | undefined;
-  /** The errors that have escaped from steps because Redis is nearly full, with the names of those steps. */
-  private storeFullErrors: WeakMap<object, string> | undefined;
+  private startedBackPressure: BackPressure | undefined;
   /** Created when the first call fails. */
   private callErrors: CallErrors | undefined;
 
@@ -107,6 +105,7 @@ export class Run {
     this.order = new StepOrder(new BusyLocks(this.root, this.briefWaitMs));
     this.locks = new RunLocks(this);
     this.scopes = new OpenScopes(this, this.root, this.log);
+    this.root.onAcquire = (isExclusive) => this.locks.onAcquire(isExclusive);
     this.root.onRefusal = (error, isMistake) => {
       this.lastRefusal = { error, returnedCount: this.order.returnedCount };
       if (isMistake) this.mistake ??= error;
@@ -175,6 +174,10 @@ export class Run {
     return this.startedStepCalls;
   }
 
+  get backPressure(): BackPressure {
+    return (this.startedBackPressure ??= new BackPressure(this));
+  }
+
   hasUsedTimeLimit(share: number): boolean {
     return this.elapsedMs > share * this.settings.timeLimitMs;
   }
@@ -218,6 +221,7 @@ export class Run {
       this.lastRefusal = undefined;
       if (this.scopes.hasAbandonedSteps) timeLimit?.unref();
       else clearTimeout(timeLimit);
+      this.locks.onRunOver(this.root);
       // Unless the run is suspended, a function under a lock that is not blocked continues, and releases it by itself.
       this.locks.release([...this.root.open].filter(({ isBlocked }) => isBlocked || this.suspension));
       if (this.locks.releases.length > 0) await Promise.all(this.locks.releases);
@@ -303,10 +307,6 @@ export class Run {
     this.emitter?.sender.wake();
   }
 
-  onStepFailed(name: string, error: unknown): void {
-    for (const cause of causesOf(error).filter(isStoreFull)) (this.storeFullErrors ??= new WeakMap()).set(cause, name);
-  }
-
   onResultRejected(step: Scope, rejection: Reject): void {
     if (step.kind === "step") this.voidOutput(step);
     if (step.phaseOutcome && !this.isOver) this.leftoverRejection ??= rejection;
@@ -323,19 +323,13 @@ export class Run {
     return new Promise(() => {});
   }
 
-  /** Returns whether the job is postponed, because this error has escaped from a step when Redis was nearly full. */
-  postponeIfStoreIsFull(error: unknown): boolean {
-    if (!this.storeFullErrors || this.owner.interruption) return false;
-    if (error instanceof Reject || error instanceof Retry) return false; // the program has decided
-    const step = causesOf(error)
-      .map((cause) => this.storeFullErrors!.get(cause as object))
-      .find((name) => name !== undefined);
-    if (step === undefined) return false;
-    this.log.warn(
-      `${this.owner.label} could not write in step "${step}", because Redis is nearly full. ` +
-        `The step runs again in ${STORE_FULL_DELAY_MS / 1000} s, which uses no attempt.`,
-    );
-    this.suspend({ postponeMs: STORE_FULL_DELAY_MS });
+  /** Returns whether the job is postponed, because this error of a step shows that Redis or a topic has no room. */
+  postponeIfStoreIsFull(error: unknown, { endsFunction = false } = {}): boolean {
+    const reason = this.owner.interruption ? undefined : this.backPressure.reasonIn(error, { endsFunction });
+    if (reason === undefined) return false;
+    const delayS = BACK_PRESSURE_DELAY_MS / 1000;
+    this.log.warn(`${this.owner.label} ${reason}. It runs again in ${delayS} s, which uses no attempt.`);
+    this.suspend({ postponeMs: BACK_PRESSURE_DELAY_MS });
     return true;
   }
 
@@ -400,7 +394,9 @@ export class Run {
       if (this.misfit) return;
       if (divergence) throw divergence;
       if (this.leftoverRejection) throw this.leftoverRejection;
-      if (!this.postponeIfStoreIsFull(error)) throw error;
+      // Every replay would throw a stored failure again.
+      const endsFunction = !this.storedFailures?.replacementFor(error);
+      if (!this.postponeIfStoreIsFull(error, { endsFunction })) throw error;
     } finally {
       if (this.misfit) this.suspend(this.misfit);
     }

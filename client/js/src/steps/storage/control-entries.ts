@@ -3,36 +3,42 @@
  * them in this way.
  */
 
-import { createHash } from "node:crypto";
-
 import type { Schemas } from "../../common/api";
+import { nameBelow, sha256, shortened } from "./names";
 
-/** A longer name leaves no room for the suffix, so its hash stands in its place. */
-const STEM_BYTES_MAX = 480;
-const KINDS = ["failure", "overtaken", "suspected", "slow replay"] as const;
-const CONTROL_NAME = new RegExp(`^(.+) \\((${KINDS.join("|")}) (\\d+)\\)$`, "s");
+const NUMBERED_KINDS = ["failure", "overtaken", "suspected", "slow replay"] as const;
+const NUMBERED = new RegExp(`^(.+) \\((${NUMBERED_KINDS.join("|")}) (\\d+)\\)$`, "s");
+const MOVED = /^(.+) \(moved\)$/s;
+const WAIT = /^(.+) > wait ([0-9a-f]{16})$/s;
 
-export type ControlKind = (typeof KINDS)[number];
+/** In each kind, `step` is the stored name of the call that it is about, or the hash of a long name. */
+export type ControlEntry =
+  /** `ship (failure 1)`: an ending of the step that is no result (`endings.ts`). */
+  | { kind: (typeof NUMBERED_KINDS)[number]; step: string; number: number }
+  /** `bill > charge (moved)`: the call has taken over the entry whose name is the result (`moved-calls.ts`). */
+  | { kind: "moved"; step: string }
+  /** `bill > wait 3f…`: the wait whose name has this hash has returned inside the step (`wait-markers.ts`). */
+  | { kind: "wait"; step: string; hash: string };
 
-export interface ControlEntry {
-  kind: ControlKind;
-  /** The step that it is about, or the hash of a long name. */
-  step: string;
-  number: number;
-}
-
-export function controlName({ kind, step, number }: ControlEntry): string {
-  const stem = Buffer.byteLength(step) <= STEM_BYTES_MAX ? step : sha256(step);
-  return `${stem} (${kind} ${number})`;
+export function controlName(entry: ControlEntry): string {
+  if (entry.kind === "wait") return nameBelow(entry.step, `wait ${entry.hash}`);
+  const suffix = entry.kind === "moved" ? entry.kind : `${entry.kind} ${entry.number}`;
+  return `${shortened(entry.step)} (${suffix})`;
 }
 
 /** Undefined for the entry of a call. Control entries are nested, so a job's own steps may have such names. */
 export function readControlEntry({ name, nested }: Schemas["Step"]): ControlEntry | undefined {
-  const match = nested ? CONTROL_NAME.exec(name) : null;
-  if (!match) return undefined;
-  return { kind: match[2] as ControlKind, step: match[1]!, number: Number(match[3]) };
+  if (!nested) return undefined;
+  const numbered = NUMBERED.exec(name);
+  if (numbered) {
+    return { kind: numbered[2] as (typeof NUMBERED_KINDS)[number], step: numbered[1]!, number: Number(numbered[3]) };
+  }
+  const wait = WAIT.exec(name);
+  if (wait) return { kind: "wait", step: wait[1]!, hash: wait[2]! };
+  const moved = MOVED.exec(name);
+  return moved ? { kind: "moved", step: moved[1]! } : undefined;
 }
 
-export function sha256(text: string): string {
-  return createHash("sha256").update(text).digest("hex");
+export function hashOfWait(name: string): string {
+  return sha256(name).slice(0, 16);
 }

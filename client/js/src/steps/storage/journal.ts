@@ -14,7 +14,7 @@ import { FailureWriter } from "./failure-writer";
 import { JournalSize } from "./journal-size";
 import type { Run } from "../lifecycle/run";
 import type { RunOwner } from "../lifecycle/run-owner";
-import { StepNotes } from "./step-notes";
+import { type Doubt, StepNotes } from "./step-notes";
 
 export type Step = Schemas["Step"];
 /** A step of an earlier run, with its position among the concluded ones. Its backoff ends at `dueAt`, by `now()`. */
@@ -23,12 +23,19 @@ export type StepKind = "step" | "sleep" | "wait" | "wait for any" | "call of chi
 export type Pause = Pick<Schemas["SuspendRequest"], "name" | "kind" | "signals" | "duration_ms">;
 export type OpenCall = Pause & { kind: "sleep" | "wait" };
 
+interface ResultOptions {
+  /** Whether the job's cleanups are dropped with it. */
+  isPivot?: boolean;
+  doubt?: Doubt;
+}
+
 /** A result that waits to be stored. */
 interface PendingResult {
   name: string;
   /** Its name and result, encoded. */
   members: string;
   runMs: number;
+  isPivot: boolean;
   resolve: (step: Step) => void;
   reject: (error: unknown) => void;
 }
@@ -56,6 +63,12 @@ export class Journal {
    * step, and undo its work while another worker continues the job.
    */
   failure: SimpulError | undefined;
+  /** Whether a call inside a step is named below it. A job that 0.19.0 or an earlier release has begun keeps its names. */
+  isScoped = false;
+  /** The cleanups as this run has found them. */
+  earlierCleanups: Schemas["Cleanup"][] = [];
+  /** The names of the cleanups that a failure of the job would release. */
+  heldCleanups: string[] = [];
   /** The steps whose children this run need not check. */
   stillWaiting = new Set<string>();
   /** Whether a child may have the topic and the ordering key of this job. */
@@ -87,8 +100,6 @@ export class Journal {
   private storedCount = 0;
   /** The last write that may conclude a step. These are sent one at a time, so their order is that of the journal. */
   private lastWrite: Promise<unknown> = Promise.resolve();
-  private cleanups: Schemas["Cleanup"][] = [];
-  private readonly usedCleanupNames = new Set<string>();
   private readonly owner: RunOwner;
 
   constructor(
@@ -100,6 +111,11 @@ export class Journal {
     this.size = new JournalSize(run.owner, requests.log);
   }
 
+  get allEarlierSteps(): Iterable<StoredStep> {
+    return this.steps.values();
+  }
+
+  /** Without the open sleeps and waits of a job that has waited for several at once. */
   get earlierSteps(): Iterable<Step> {
     return [...this.steps.values()].filter((step) => !(this.concurrentWaits && isOpenPause(step)));
   }
@@ -137,14 +153,14 @@ export class Journal {
     return steps.slice(steps.indexOf(step) + 1);
   }
 
-  /** Whether an earlier run has stored this cleanup. */
-  hasCleanup(name: string): boolean {
-    return this.cleanups.some((cleanup) => cleanup.name === name.toWellFormed());
+  earlierCleanup(given: string): Schemas["Cleanup"] | undefined {
+    const name = given.toWellFormed();
+    return this.earlierCleanups.find((cleanup) => cleanup.name === name);
   }
 
   /** Whether the job's failure would fail an ancestor that holds cleanups. */
   get isChildInSaga(): boolean {
-    return this.owner.isInSaga && this.cleanups.length === 0;
+    return this.owner.isInSaga && this.earlierCleanups.length === 0;
   }
 
   /** Whether any run has stored the outcome of a step, or is storing one. */
@@ -179,7 +195,11 @@ export class Journal {
   /** Includes the signals that have come during this run. */
   async readSignalNames(): Promise<string[]> {
     const options = { timeoutMs: LAST_READ_MS, failFast: true };
-    const { signals } = await this.requests.post("/queue/steps", { receipt: this.owner.message.receipt }, options);
+    const { signals } = await this.requests.post(
+      "/queue/steps",
+      { receipt: this.owner.message.receipt, scoped: true },
+      options,
+    );
     return signals.map(({ name }) => name);
   }
 
@@ -199,7 +219,7 @@ export class Journal {
   }
 
   /** Resolves in the same order. Results that are ready together share a request. */
-  store(name: string, result: unknown, runMs: number): Promise<Step> {
+  store(name: string, result: unknown, runMs: number, { isPivot = false, doubt }: ResultOptions = {}): Promise<Step> {
     const { task, topic } = this.owner.message;
     let json: string;
     let bytes: number;
@@ -216,7 +236,27 @@ export class Journal {
       const advice = error instanceof TypeError ? " Let the step return plain data, such as the rows of a query." : "";
       throw new Reject(`result of step ${name} cannot be stored: ${errorSummary(error)}${advice}`);
     }
-    return this.storeEncoded(name, json + this.notes.encode(name, result, STEP_BYTES_MAX - bytes), runMs);
+    const notes = this.notes.encode(name, result, STEP_BYTES_MAX - bytes, doubt);
+    return this.storeEncoded(name, json + notes, runMs, isPivot);
+  }
+
+  /** Drops the held cleanups for a pivot whose result is stored already, or cannot be stored. */
+  async dropCleanups(name: string): Promise<void> {
+    const members = `"name":${JSON.stringify(name.toWellFormed())},"result":null,"pivot_only":true`;
+    await this.writeInOrder(() => this.post("/queue/step", members)).catch((error: unknown) => {
+      throw this.onWriteFailed(error, `pivot ${name}`);
+    });
+    this.heldCleanups = [];
+  }
+
+  /**
+   * Begins to store a control entry that matters only once the step around it is stored. That step's result follows it,
+   * and meets the same refusal. So no call waits for it, which could change the winner of a race.
+   */
+  storeMarker(name: string, result: string | null): void {
+    this.reserveName(name, "step", true);
+    this.size.addStored(name, result);
+    this.storeEncoded(name, JSON.stringify(result), 0).catch(() => {});
   }
 
   /** Stores how a step has ended without a result. The entry is nested, because no call of the job has its name. */
@@ -229,10 +269,10 @@ export class Journal {
   }
 
   /** `result` is its JSON, which further members of the request may follow. */
-  private storeEncoded(name: string, result: string, runMs: number): Promise<Step> {
+  private storeEncoded(name: string, result: string, runMs: number, isPivot = false): Promise<Step> {
     const members = `"name":${JSON.stringify(name.toWellFormed())},"result":${result}`;
     return new Promise((resolve, reject) => {
-      if (this.pending.push({ name, members, runMs, resolve, reject }) === 1) void this.storePending();
+      if (this.pending.push({ name, members, runMs, isPivot, resolve, reject }) === 1) void this.storePending();
     });
   }
 
@@ -253,16 +293,9 @@ export class Journal {
     return this.conclude(send, `children ${name}`);
   }
 
-  /** Stores an encoded message, unless an earlier run has done so. Cleanups have their own names, and no position. */
-  async storeCleanup(given: string, message: () => string): Promise<void> {
-    const name = given.toWellFormed();
-    if (this.usedCleanupNames.has(name)) {
-      throw new Error(`The cleanup "${name}" is used twice in this job. In a loop, add the item's id to the name.`);
-    }
-    this.usedCleanupNames.add(name);
-    const stored = this.cleanups.find((cleanup) => cleanup.name === name);
-    if (stored?.released) throw new Reject("its cleanups were released. Redrive it with restart");
-    if (stored) return;
+  /** Stores an encoded message. Cleanups have their own names, and no position. */
+  async storeCleanup(name: string, message: () => string): Promise<void> {
+    this.heldCleanups.push(name);
     this.wouldBeUndone = true;
     const members = `"name":${JSON.stringify(name)},"message":${message()}`;
     const send = () => this.post("/queue/on-failure", members);
@@ -336,35 +369,39 @@ export class Journal {
     const batch = this.pending.slice(0, this.batchStepsMax);
     let bytes = 0;
     const isNested = this.nestedNames.has(batch[0]!.name); // a request marks all of its steps, or none
-    const end = batch.findIndex(
-      ({ name, members }) =>
-        (bytes += Buffer.byteLength(members)) > BATCH_BYTES_MAX || this.nestedNames.has(name) !== isNested,
-    );
+    const end = batch.findIndex(({ name, members, isPivot }, index) => {
+      bytes += Buffer.byteLength(members);
+      // Only the first step of a request can be a pivot.
+      return bytes > BATCH_BYTES_MAX || this.nestedNames.has(name) !== isNested || (isPivot && index > 0);
+    });
     return end < 0 ? batch : batch.slice(0, Math.max(end, 1));
   }
 
   private async storeBatch([first, ...others]: PendingResult[]): Promise<Step[]> {
     const encode = ({ members, runMs }: PendingResult) => `"run_ms":${runMs},${members}`;
     let members = this.withMark(first!.name, encode(first!));
+    if (first!.isPivot) members += `,"pivot":true`;
     if (others.length > 0) members += `,"following":[${others.map((other) => `{${encode(other)}}`).join()}]`;
     const post = (hasGap?: true) => this.post("/queue/step", hasGap ? `"stream_gap":true,${members}` : members);
     const { following = [], ...step } = await this.writeInOrder(() => this.afterFlush(post));
+    if (first!.isPivot) this.heldCleanups = [];
     return [step, ...following];
   }
 
   private async read(): Promise<number | undefined> {
     try {
       const { receipt } = this.owner.message;
-      const response = await this.requests.post("/queue/steps", { receipt });
+      const response = await this.requests.post("/queue/steps", { receipt, scoped: true });
       const { steps, signals, cleanups = [], postpone_ms, now_ms = 0 } = response;
       this.backlog.onLoaded(response);
       this.size.onLoaded(response);
       this.loadedAtMs = now_ms;
       this.sentRecords = response.sent?.map(({ replies }) => replies) ?? [];
-      this.cleanups = cleanups;
+      this.isScoped = response.scoped ?? false;
+      this.earlierCleanups = cleanups;
+      this.heldCleanups = cleanups.filter(({ message }) => message).map(({ name }) => name);
       this.owner.isInSaga = response.in_saga ?? false;
-      const holdsCleanup = cleanups.some(({ released }) => !released);
-      this.wouldBeUndone = holdsCleanup || (response.in_saga === true && steps.length > 0);
+      this.wouldBeUndone = this.heldCleanups.length > 0 || (response.in_saga === true && steps.length > 0);
       this.stillWaiting = new Set(response.still_waiting);
       this.childrenMayShareKey = response.children_may_share_key ?? false;
       const clockOffset = now() - now_ms;
@@ -444,7 +481,7 @@ function isOpenPause(step: Step): boolean {
   return !isConcluded(step) && !step.children && !step.failure;
 }
 
-function usedTwice(name: string, kind: StepKind): Error {
+export function usedTwice(name: string, kind: StepKind): Error {
   return new Error(`The step "${name}" is used twice in this job. ${adviceForLoop(name, kind)}.`);
 }
 

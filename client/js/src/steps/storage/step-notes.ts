@@ -8,6 +8,7 @@ import type { Schemas } from "../../common/api";
 
 /** The most that the suspicions of one job may take of its journal. */
 const SUSPECTS_BYTES_MAX = 32 * 1024;
+const DOUBT_BYTES_MAX = 64;
 
 /** The job has gone on to a call, and no stored outcome had led to it. */
 export interface Overtaking {
@@ -16,7 +17,14 @@ export interface Overtaking {
   run_ms: number;
 }
 
+/**
+ * Why a step may not belong to the step below which it is stored. `inherited`: only its async context says so.
+ * `detached`: it has also outlasted that step's function, or run beside its other calls.
+ */
+export type Doubt = "inherited" | "detached";
+
 interface Notes {
+  context?: Doubt;
   /** JSON has only null. */
   undefined?: true;
   /** By the name of the step. Null withdraws an earlier suspicion. */
@@ -53,10 +61,11 @@ export class StepNotes {
   }
 
   /** The member of a request that follows this result, if any. Suspicions that do not fit wait for the next result. */
-  encode(step: string, result: unknown, roomBytes: number): string {
+  encode(step: string, result: unknown, roomBytes: number, doubt?: Doubt): string {
     const lastCall = this.lastCalls.get(step);
     if (lastCall) this.addSuspect(step, lastCall);
     const notes: Notes = result === undefined ? { undefined: true } : {};
+    if (doubt && roomBytes > DOUBT_BYTES_MAX) notes.context = doubt;
     if (this.unsent.size > 0) {
       const json = JSON.stringify({ ...notes, suspects: [...this.unsent] });
       const bytes = Buffer.byteLength(json);
@@ -67,8 +76,12 @@ export class StepNotes {
         return `,"notes":${json}`;
       }
     }
-    return notes.undefined ? `,"notes":${JSON.stringify(notes)}` : "";
+    return notes.undefined || notes.context ? `,"notes":${JSON.stringify(notes)}` : "";
   }
+}
+
+export function doubtIn({ notes }: Schemas["Step"]): Doubt | undefined {
+  return (notes as Notes | undefined)?.context;
 }
 
 /** Whether the step's function has returned `undefined`. */

@@ -7,6 +7,9 @@ import type { Journal, Pause, Step } from "../storage/journal";
 import type { Run } from "../lifecycle/run";
 import { type Suspender, isSleepOrWait } from "./suspender";
 
+/** With a long visibility timeout, the grace period alone would keep jobs in memory for hours. */
+export const BACKOFF_IN_MEMORY_MS_MAX = 600_000;
+
 interface OpenPause {
   pause: Pause;
   scope: Scope;
@@ -28,6 +31,8 @@ export class OpenCalls {
   private readonly outcomes = new Map<Pause, Step>();
   /** Whether a sleep, a wait or children have returned beside another call. Open ones may then have lost a race. */
   mayHaveRaced = false;
+  /** False once a test's server has asked for a suspension. */
+  private keepsBackoffs = true;
   /** The request in flight. New steps wait for it, because it may end the delivery. It never rejects. */
   suspending: Promise<unknown> | undefined;
 
@@ -38,15 +43,29 @@ export class OpenCalls {
     private readonly suspender: Suspender,
   ) {}
 
-  /** Suspends the run once it is idle. Returns the step if the pause is over, or nothing if `dueAt` comes first. */
-  async awaitOutcome(scope: Scope, pause: Pause, dueAt = Infinity, isHeld = false): Promise<Step | undefined> {
+  /** Whether the run stays with its worker for backoffs, and none is in a limiter, which other jobs may need. */
+  get mayFreeSlot(): boolean {
+    return this.pauses.every(({ isHeld }) => !isHeld) && this.pauses.some((open) => this.staysInMemory(open));
+  }
+
+  endBackoffsInMemory(): void {
+    this.keepsBackoffs = false;
+    this.run.scopes.changed.notify();
+  }
+
+  /** Suspends the run once it is idle. Returns the step if the pause is over, or nothing at `dueAt` or at an abort. */
+  async awaitOutcome(
+    scope: Scope,
+    pause: Pause,
+    { dueAt = Infinity, isHeld = false, signal }: { dueAt?: number; isHeld?: boolean; signal?: AbortSignal } = {},
+  ): Promise<Step | undefined> {
     const open = { pause, scope, dueAt, isHeld };
     this.journal.backlog.onCall(pause.name);
     this.pauses.push(open);
     let step: Step | undefined;
     try {
       const isNext = () => this.isSender(pause);
-      const isOver = () => this.outcomes.has(pause);
+      const isOver = () => this.outcomes.has(pause) || signal?.aborted === true;
       const untilIdle = async () => {
         while ((await this.run.scopes.waitUntilIdle(scope, isNext, isOver, dueAt)) && !isNext());
       };
@@ -71,7 +90,8 @@ export class OpenCalls {
       this.outcomes.delete(pause);
       scope.changed.notify();
     }
-    return step ? this.journal.inOrder(step) : this.run.park(scope);
+    if (step) return this.journal.inOrder(step);
+    return signal?.aborted ? undefined : this.run.park(scope);
   }
 
   /** Call this before an overdue retry, or before checking the children of an earlier run. */
@@ -116,16 +136,31 @@ export class OpenCalls {
   }
 
   /**
-   * A limiter gets its place back only when the step settles, and the job's handlers would see a rejection. So such a
-   * backoff prevents the suspension: like a running step if it is short, and otherwise while nothing else needs one.
+   * A suspension runs no `finally`, which may release a semaphore. So a short backoff prevents it, unless a sleep, a
+   * wait or children are open, whose outcome only a suspension can bring.
    */
   private staysInMemory({ scope, dueAt, isHeld }: OpenPause): boolean {
     const { run } = this;
-    if (!isHeld || scope.phaseOutcome) return false;
+    if (dueAt === Infinity || scope.phaseOutcome) return false;
     const leftMs = dueAt - now();
+    if (isHeld) return this.staysInLimiter(leftMs);
+    const limitMs = Math.min(run.harmlessWaitMs, run.settings.budget?.leftMs ?? Infinity, BACKOFF_IN_MEMORY_MS_MAX);
+    return this.keepsBackoffs && !run.isWorkerStopping && leftMs <= limitMs && this.hasOnlyBackoffs;
+  }
+
+  /**
+   * A limiter gets its place back only when the step settles, and the job's handlers would see a rejection. So such a
+   * backoff prevents the suspension: like a running step if it is short, and otherwise while nothing else needs one.
+   */
+  private staysInLimiter(leftMs: number): boolean {
+    const { run } = this;
     if (leftMs <= run.harmlessWaitMs) return true;
     if (run.isWorkerStopping || run.settings.budget || run.settings.timeLimitMs < 2 * leftMs + run.elapsedMs)
       return false;
+    return this.hasOnlyBackoffs;
+  }
+
+  private get hasOnlyBackoffs(): boolean {
     return this.pauses.every(({ pause }) => pause.kind === "retry");
   }
 

@@ -21,10 +21,11 @@ export class StepOrder {
   returnedCount = 0;
   /** Whether the code that runs now continues from an outcome. */
   isResuming = false;
+  /** The position of the last stored outcome that has returned. */
+  lastReplayed = -1;
   /** Sorted by position. */
   private readonly waiting: Outcome[] = [];
   private readonly emptied = new Condition();
-  private lastReplayed = -1;
   /** The positions of the stored steps that are held back. */
   private readonly held = new Set<number>();
 
