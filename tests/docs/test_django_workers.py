@@ -179,3 +179,33 @@ def test_jobs_reconnect_after_the_database_has_dropped_their_connection(
             before = sp.enqueue(topic, "query", keep=60).result(START_MOST_S)
             admin.cursor().execute("SELECT pg_terminate_backend(%s)", [before])
             assert sp.enqueue(topic, "query", keep=60).result(START_MOST_S) != before
+
+
+SCHEDULING_APP = """
+from django.apps import AppConfig
+from simpul import Simpul
+
+class Reports(AppConfig):
+    name = "shop"
+
+    def ready(self):
+        Simpul().topic("reports").schedule("nightly", 0, every=600)
+"""
+
+
+def test_deploy_check_finds_changed_and_removed_tasks_and_declares_nothing(tmp_path: Path, nodes: str) -> None:
+    settings = 'TASKS["default"]["OPTIONS"] = {"prefix": "checked"}\nINSTALLED_APPS.append("shop.apps.Reports")\n'
+    project = create_project(tmp_path, settings)
+    (project / "shop/apps.py").write_text(SCHEDULING_APP)
+    command = [sys.executable, *DJANGO_WORKER, "--check"]
+    with Simpul(nodes) as sp:
+        for task, args in (("send_receipt", [17]), ("send_receipt", []), ("removed", [])):
+            sp.enqueue("checked:default", f"shop.tasks.{task}", args)
+        done = subprocess.run(
+            command, cwd=project, env=environment(SIMPUL_URL=nodes), capture_output=True, text=True, check=False
+        )
+        assert (sp.topic("checked:default").status().ready, sp.topic("reports").schedules()) == (3, [])
+    assert done.returncode == 1, done.stderr
+    assert "missing a required argument: 'order'" in done.stdout
+    assert "unknown task shop.tasks.removed" in done.stdout
+    assert "does not fit 2 jobs" in done.stdout

@@ -16,7 +16,7 @@ from simpul.tasks.functions import TaskTable
 from simpul.worker.checks.rival_workers import refuse_rival_workers
 from simpul.worker.checks.start_checks import require_all_decorators
 from simpul.worker.registration import RegisteredWorker
-from simpul.worker_program.check.topic_check import TopicCheck, label_of
+from simpul.worker_program.check.topic_check import FallbackCheck, TopicCheck, label_of
 from simpul.worker_program.loading import NoWorkers, Program, is_async
 
 _LIMITS = (
@@ -36,9 +36,15 @@ class Verdict(IntEnum):
 class DeployCheck:
     """`show` gets the lines of the report, and `show_error` the progress and what keeps the check from running."""
 
-    def __init__(self, show: Callable[[str], None], show_error: Callable[[str], None]) -> None:
+    def __init__(
+        self,
+        show: Callable[[str], None],
+        show_error: Callable[[str], None],
+        check_fallback: FallbackCheck | None = None,
+    ) -> None:
         self._show = show
         self._show_error = show_error
+        self._check_fallback = check_fallback
         self._is_complete = True
 
     def run(self, program: Program) -> Verdict:
@@ -77,7 +83,7 @@ class DeployCheck:
             if not isinstance(worker.handler, TaskTable):
                 self._show(f"{label_of(worker)}: not checked, because it has a worker of messages, and no tasks")
             elif not any(check.adopt(worker, worker.handler) for check in checks):
-                checks.append(TopicCheck(worker, worker.handler, self._show_error))
+                checks.append(TopicCheck(worker, worker.handler, self._check_fallback, self._show_error))
         return checks
 
     def _check_topics(self, checks: Sequence[TopicCheck]) -> None:

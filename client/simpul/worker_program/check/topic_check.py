@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable
-from typing import Protocol, runtime_checkable
 
 import msgspec
 
@@ -24,13 +23,8 @@ from simpul.worker_program.check.stored_jobs import StoredJob, read_jobs
 _PROGRESS_EVERY_S = 2.0
 _CHILD_TOPICS_MAX = 100
 
-
-@runtime_checkable
-class ChecksCalls(Protocol):
-    """A fallback task that can tell whether a call fits, as that of Django does."""
-
-    def require_fit(self, call: TaskCall) -> None:
-        """Raises the error with which the job would fail. It must not run the task."""
+FallbackCheck = Callable[[TaskCall], None]
+"""Raises the error with which a call would fail in a fallback task, such as Django's. It must not run the task."""
 
 
 def label_of(worker: RegisteredWorker) -> str:
@@ -39,9 +33,16 @@ def label_of(worker: RegisteredWorker) -> str:
 
 
 class TopicCheck:
-    def __init__(self, worker: RegisteredWorker, tasks: TaskTable, show_progress: Callable[[str], None]) -> None:
+    def __init__(
+        self,
+        worker: RegisteredWorker,
+        tasks: TaskTable,
+        check_fallback: FallbackCheck | None,
+        show_progress: Callable[[str], None],
+    ) -> None:
         self.worker = worker
         self._workers = [(worker, tasks)]
+        self._check_fallback = check_fallback
         self._show_progress = show_progress
         self._progress_due_at = 0.0
         self._expected = 0
@@ -102,7 +103,7 @@ class TopicCheck:
         try:
             invocation = worker.invocation(Attempt(message, worker_name=""))
             if task not in tasks.tasks:
-                self._ask_fallback(invocation.function, *invocation.args)
+                self._ask_fallback(*invocation.args)
         except Exception as error:  # a validator of the program may raise any error, and so would it in a worker
             self.misfits.add(kind, task, job_id, str(error) or type(error).__name__)
 
@@ -111,9 +112,9 @@ class TopicCheck:
         able = ((worker, tasks) for worker, tasks in self._workers if task in tasks.tasks or tasks.fallback)
         return next(able, self._workers[0])
 
-    def _ask_fallback(self, fallback: object, call: TaskCall) -> None:
-        if isinstance(fallback, ChecksCalls):
-            fallback.require_fit(call)
+    def _ask_fallback(self, call: TaskCall) -> None:
+        if self._check_fallback is not None:
+            self._check_fallback(call)
         else:
             self._left_to_fallback += 1
 
