@@ -18,11 +18,11 @@ from simpul.transport.call import Flow
 
 
 class CancelledReplays:
-    def __init__(self, run: Run, journal: Journal, idleness: Idleness) -> None:
+    def __init__(self, run: Run, journal: Journal, idleness: Idleness, called: set[str]) -> None:
         self._run = run
         self._journal = journal
         self._idleness = idleness
-        self._called: set[str] = set()
+        self._called = called
         self._cancelled: dict[str, str] = {}
         """The cancelled steps that are still to be checked, each with the name that its failure would have."""
 
@@ -35,7 +35,6 @@ class CancelledReplays:
 
     def before(self, call: Activity, is_replayed: Callable[[Activity], bool]) -> Flow[None]:
         """Precedes every call. Raises Misfit for a new one if the job has left its branch."""
-        self._called.add(call.name)
         if not self._cancelled or call.parents or is_replayed(call):
             return
         if any(map(self._withheld_outcome, self._cancelled.copy())):
@@ -60,7 +59,7 @@ class CancelledReplays:
         entry_name = self._cancelled.get(name, "")
         if (failure := self._journal.failures.get(entry_name)) is None:
             return self._journal.earlier_outcome(name)
-        return self._journal.earlier_steps[entry_name] if failure.error else None
+        return None if failure.is_cancellation else self._journal.earlier_steps[entry_name]
 
     def _first_skipped_after(self, outcome: Step) -> str | None:
         later = (step for step in self._journal.earlier_steps.values() if step.at_ms >= outcome.at_ms)

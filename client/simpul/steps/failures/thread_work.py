@@ -35,9 +35,17 @@ class ThreadWork:
         """Also true in other pools, whose work a census does not find."""
         if self.future is None and self.frame.f_back is not None:
             return True
+        return _is_newer(self._future_or_thread(), census)
+
+    def is_provably_newer_than(self, census: int) -> bool:
+        """Whether it was submitted to an executor, or its thread has started, after the census."""
+        work = self._future_or_thread()
+        is_unknown_to_census = isinstance(work, threading._DummyThread)  # as is a greenlet until its first call
+        return not is_unknown_to_census and _is_newer(work, census)
+
+    def _future_or_thread(self) -> Future[Any] | threading.Thread:
         is_greenlet = threading.get_ident() not in sys._current_frames()  # a census does not see its stack
-        work = threading.current_thread() if self.future is None or is_greenlet else self.future
-        return work not in _first_census or _first_census[work] > census
+        return threading.current_thread() if self.future is None or is_greenlet else self.future
 
 
 class WatchedFuture(Future[Any]):
@@ -75,6 +83,10 @@ def take_census() -> int:
     for work in found:
         _first_census.setdefault(work, census)
     return census
+
+
+def _is_newer(work: Future[Any] | threading.Thread, census: int) -> bool:
+    return work not in _first_census or _first_census[work] > census
 
 
 def _queued_futures() -> Iterator[Future[Any]]:

@@ -29,9 +29,9 @@ class StoredFailure(msgspec.Struct, omit_defaults=True):
     run_ms: int = 0
     """The age of the run at the cancellation. No timer that has caused it is longer."""
 
-
-def entry_name(step: str, number: int) -> str:
-    return FailureEntry(step, number).name
+    @property
+    def is_cancellation(self) -> bool:
+        return not self.error
 
 
 def failures_in(steps: Iterable[Step]) -> dict[str, StoredFailure]:

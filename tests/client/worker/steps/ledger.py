@@ -2,7 +2,10 @@
 
 from collections import Counter
 from collections.abc import Callable
+from typing import Any
 
+from simpul import Job
+from simpul.tasks.jobs import finding
 from simpul.testing import SimpulFixture
 
 HOUR_S = 3600
@@ -37,3 +40,8 @@ def pass_hours(sp: SimpulFixture, hours: int = 1) -> None:
     for _ in range(hours):
         sp.advance(HOUR_S)
         sp.drain(retry=True)
+
+
+def stored_journal(job: Job[Any]) -> str:
+    """The job with all that its journal has, as JSON. `status` leaves out the results."""
+    return job._topic._client._run(finding(job._topic, job.id, 0)).decode()

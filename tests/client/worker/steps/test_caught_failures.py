@@ -2,6 +2,7 @@
 
 import asyncio
 import gc
+import re
 import threading
 import weakref
 from collections.abc import Callable
@@ -12,7 +13,7 @@ from multiprocessing.pool import ThreadPool
 from typing import Any
 
 import pytest
-from simpul import AlreadyDone, JobFailed, Reject, Retry, RunningJob, StepFailed, TaskCall
+from simpul import AlreadyDone, AsyncSimpul, JobFailed, Reject, Retry, RunningJob, StepFailed, TaskCall
 from simpul.steps.failures.caught_failures import CaughtFailures
 from simpul.testing import SimpulFixture
 
@@ -98,11 +99,37 @@ def after_unread_future(job: RunningJob, ledger: Ledger) -> None:
         job.step("refund", ledger.do, "refund")
 
 
+def run_in_thread(function: Callable[[], object]) -> None:
+    thread = threading.Thread(target=function)
+    thread.start()
+    thread.join()
+
+
 def in_new_thread(job: RunningJob, ledger: Ledger) -> None:
     if not has_shipped(job, ledger):
-        thread = threading.Thread(target=job.step, args=("refund", ledger.do, "refund"))
-        thread.start()
-        thread.join()
+        run_in_thread(lambda: job.step("refund", ledger.do, "refund"))
+
+
+def in_thread_after_thread(job: RunningJob, ledger: Ledger) -> None:
+    shipped: list[bool] = []
+    run_in_thread(lambda: shipped.append(has_shipped(job, ledger)))
+    if not all(shipped):
+        run_in_thread(lambda: job.step("refund", ledger.do, "refund"))
+
+
+def in_executor_after_thread(job: RunningJob, ledger: Ledger) -> None:
+    shipped: list[bool] = []
+    with ThreadPoolExecutor(1) as pool:
+        pool.submit(int).result()
+        run_in_thread(lambda: shipped.append(has_shipped(job, ledger)))
+        if not all(shipped):
+            pool.submit(job.step, "refund", ledger.do, "refund")
+
+
+def in_thread_after_other_kind_of_pool(job: RunningJob, ledger: Ledger) -> None:
+    with ThreadPool(1) as pool:
+        if not pool.apply(has_shipped, (job, ledger)):
+            run_in_thread(lambda: job.step("refund", ledger.do, "refund"))
 
 
 def in_other_kind_of_pool(job: RunningJob, ledger: Ledger) -> None:
@@ -193,6 +220,9 @@ def test_refunded_order_is_not_shipped_by_a_replay(
         submitted_after_exception,
         after_unread_future,
         in_new_thread,
+        in_thread_after_thread,
+        in_executor_after_thread,
+        in_thread_after_other_kind_of_pool,
         in_other_kind_of_pool,
         in_threads_of_event_loop,
         in_executor_of_event_loop,
@@ -246,6 +276,13 @@ def beside_pool_siblings(job: RunningJob, ledger: Ledger) -> None:
         shipping = pool.submit(without_handler, job, ledger)
         pool.submit(job.step, f"label {job.attempt}", int)
     shipping.result()
+
+
+def beside_siblings_in_other_kind_of_pool(job: RunningJob, ledger: Ledger) -> None:
+    with ThreadPool(1) as pool:
+        shipping = pool.apply_async(without_handler, (job, ledger))
+        pool.apply(job.step, (f"label {job.attempt}", int))
+        shipping.get()
 
 
 def beside_own_thread(job: RunningJob, ledger: Ledger) -> None:
@@ -310,6 +347,7 @@ def inside_retrying_step(job: RunningJob, ledger: Ledger) -> None:
         called_again,
         called_again_after_sleeps,
         beside_pool_siblings,
+        beside_siblings_in_other_kind_of_pool,
         beside_own_thread,
         before_queued_sibling,
         in_own_thread_beside_pool,
@@ -361,14 +399,59 @@ def test_job_that_ends_with_a_stored_failure_is_dead_at_once_and_reruns_from_its
     ledger = Ledger()
     job = start(sp, lambda job: body(job, ledger))
     assert sp.drain(retry=True) == 1
-    with pytest.raises(JobFailed, match=r'Rerun from "ship \(failure 1\)".*retrying.*ConnectionError'):
+    entry = "deliver > ship (failure 1)" if body is wrapped else "ship (failure 1)"
+    with pytest.raises(JobFailed, match=f'Rerun from "{re.escape(entry)}".*all later steps.*retrying.*ConnectionError'):
         job.result(0)
     sp.topic("jobs").redrive()
     sp.drain(retry=True)
     assert (ledger, job.status().state) == (["record"], "dead")
-    sp.topic("jobs").rerun([job.id], step="ship (failure 1)")
+    sp.topic("jobs").rerun([job.id], step=entry)
     sp.drain()
     assert (ledger[:2], job.status().state) == (["record", "ship"], "done")
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+@pytest.mark.parametrize(
+    "end",
+    [
+        lambda errors: RuntimeError(f"{len(errors)} mails failed " + "x" * 3000),
+        lambda _: Reject("mails failed"),
+        lambda _: Retry(0, "mails failed"),
+        lambda errors: ExceptionGroup("mails failed", errors),
+    ],
+    ids=["own error", "Reject", "Retry", "group"],
+)
+def test_dead_letter_of_a_loop_names_its_caught_failures(
+    sp: SimpulFixture, asp: AsyncSimpul, end: Callable[[list[Exception]], Exception], *, is_async: bool
+) -> None:
+    ledger, mails = Ledger(), {"ada": 1, "bob": 0, "cy": 1, "dan": 1, "eve": 1, "fay": 0}
+
+    async def send_all(job: RunningJob) -> None:
+        errors: list[Exception] = []
+        for name, failures in mails.items():
+            try:
+                await job.astep(name, ledger.ado, name, failures)
+            except ConnectionError as error:
+                errors.append(error)
+        raise end(errors)
+
+    job = start(sp, send_all, asp) if is_async else start(sp, lambda job: asyncio.run(send_all(job)))
+    sp.drain(retry=True)
+    assert (ledger, job.status().state) == (["bob", "fay"], "dead")
+    advice = r'"ada \(failure 1\)", "cy \(failure 1\)", "dan \(failure 1\)" and 1 more.*retrying.*children.*all later'
+    with pytest.raises(JobFailed, match=advice):
+        job.result(0)
+
+
+def test_error_does_not_name_a_failure_after_which_the_step_has_succeeded(sp: SimpulFixture) -> None:
+    def body(job: RunningJob) -> None:
+        called_again_after_sleeps(job, ledger)
+        raise Reject("out of stock")
+
+    ledger = Ledger()
+    job = start(sp, body)
+    sp.drain(retry=True)
+    assert (ledger, job.status().reason) == (["ship"], "out of stock")
 
 
 def postpone_after_handler(job: RunningJob, ledger: Ledger) -> None:
@@ -392,7 +475,8 @@ def test_uncounted_retry_after_a_handler_does_not_loop_for_ever(sp: SimpulFixtur
     pass_days(sp, 7)
     status = job.status()
     assert (ledger, status.state) == (["record"], "dead")
-    assert 'Rerun from "ship (failure 1)"' in str(status.error)
+    entry = "deliver > ship (failure 1)" if is_in_step else "ship (failure 1)"
+    assert f'Rerun from "{entry}"' in str(status.error)
 
 
 def test_uncounted_retry_after_a_handler_starts_no_cleanup(sp: SimpulFixture) -> None:

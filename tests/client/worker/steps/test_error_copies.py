@@ -111,6 +111,24 @@ def test_http_error_keeps_its_status_and_retry_after_without_its_request() -> No
         _ = copy.response.text
 
 
+def test_object_that_0_19_0_has_stored_without_its_class_keeps_its_fields() -> None:
+    response = {"type": "object", "fields": {"status_code": 404}}
+    stored = {"type": "error", "classes": ["builtins:Exception"], "text": "no", "fields": {"response": response}}
+    copy: Any = rebuilt(msgspec.convert(stored, ErrorCopy), _refuse)
+    assert copy.response.status_code == 404
+    with pytest.raises(LostField, match=r"error\.response\.is_error"):
+        _ = copy.response.is_error
+
+
+def test_properties_store_no_secret_and_read_no_body() -> None:
+    class ApiError(Exception):
+        account = property(lambda _: SECRET)
+        limits = property(lambda _: {"left": 0, "owner": SECRET})
+        body = property(lambda _: pytest.fail("The handler may still need the stream."))
+
+    replayed(ApiError("refused"))
+
+
 def test_nested_error_code_is_kept() -> None:
     copy = replayed(ProviderError(response={"Error": {"Code": "NoSuchKey", "Echo": SECRET}}))
     assert copy.response["Error"]["Code"] == "NoSuchKey"
@@ -124,7 +142,7 @@ def test_error_whose_text_needs_a_lost_field_keeps_that_text() -> None:
 
 
 def test_validation_error_keeps_its_violations_without_the_input() -> None:
-    class Login(pydantic.BaseModel, hide_input_in_errors=True):
+    class Login(pydantic.BaseModel):
         pin: int
 
     with pytest.raises(pydantic.ValidationError) as raised:
