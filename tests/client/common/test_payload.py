@@ -5,15 +5,16 @@ import json
 import math
 from collections.abc import Iterable
 from dataclasses import dataclass
+from enum import Enum
 from ipaddress import IPv4Address
 from pathlib import Path, PureWindowsPath
 from typing import Annotated, Any
 
 import msgspec
 import pytest
-from django.utils.functional import lazystr
+from django.utils.functional import SimpleLazyObject, lazystr
 from django.utils.safestring import SafeString
-from pydantic import BaseModel, ConfigDict, Field, IPvAnyAddress, field_serializer
+from pydantic import BaseModel, ConfigDict, Field, IPvAnyAddress, PlainSerializer, computed_field, field_serializer
 from pydantic.dataclasses import dataclass as checked_dataclass
 from simpul.cache.cache_calls import put_request
 from simpul.common.payload import decode, encode
@@ -183,3 +184,22 @@ def test_lazy_texts_of_django_are_sent_as_their_text() -> None:
     assert decode(encode(text)) == "hi"
     assert decode(encode([{text: text}, lazystr(SafeString("<b>")), None])) == [{"hi": "hi"}, "<b>", None]
     outgoing("mails", text, headers={"subject": text})
+
+
+def test_nan_that_a_model_computes_or_that_a_lazy_proxy_hides_is_refused() -> None:
+    class Ratio(BaseModel):
+        count: int
+
+        @computed_field
+        def mean(self) -> float:
+            return math.nan
+
+    class Scaled(BaseModel):
+        count: Annotated[int, PlainSerializer(lambda _: math.inf)]
+
+    class Limit(Enum):
+        NONE = math.inf
+
+    for value in (Ratio(count=0), Scaled(count=0), Limit.NONE, SimpleLazyObject(lambda: Mass(grams=math.nan))):
+        with pytest.raises(ValueError, match="NaN and infinity"):
+            encode({"rows": [value]})

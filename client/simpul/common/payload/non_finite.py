@@ -18,7 +18,8 @@ _SCHEMAS_WITHOUT_FLOATS = ("str", "int", "bool", "none", "decimal", "date", "dat
 
 def may_show_nan(raw: bytes) -> bool:
     """Whether this JSON has a word that an encoder writes for NaN or infinity."""
-    return b"null" in raw or b"NaN" in raw or b"Infinity" in raw
+    # The search for one byte is several times as fast as that for a word.
+    return b"null" in raw or (b"N" in raw and b"NaN" in raw) or (b"I" in raw and b"Infinity" in raw)
 
 
 def may_hold_nan(value: Any) -> bool:
@@ -29,7 +30,7 @@ def may_hold_nan(value: Any) -> bool:
         elif issubclass(kind, Enum):
             is_suspect = may_hold_nan([member.value for member in {id(part): part for part in parts}.values()])
         else:
-            is_suspect = _may_compute_floats(kind)
+            is_suspect = hasattr(parts[0], "model_dump_json") and _may_compute_floats(kind)  # also a lazy proxy
         if is_suspect:
             return True
     return False
@@ -38,8 +39,6 @@ def may_hold_nan(value: Any) -> bool:
 @lru_cache(maxsize=1024)
 def _may_compute_floats(kind: Any) -> bool:
     """Whether the JSON of a model can have floats that are not the values of its fields."""
-    if not hasattr(kind, "model_dump_json"):
-        return False
     schema = kind.__pydantic_core_schema__ if inherits_from_pydantic(kind, "model_dump_json") else None
     return not isinstance(schema, dict) or any(map(_is_float_function, schemas_in(schema)))
 

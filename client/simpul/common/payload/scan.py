@@ -6,8 +6,9 @@ The JSON cannot answer those: it is the same for a Decimal and a string, or for 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import reduce
 from itertools import chain
-from operator import methodcaller
+from operator import iadd, methodcaller
 from typing import Any
 
 from simpul.common.payload.parts import (
@@ -49,7 +50,7 @@ def parts_by_class(
                 continue
             yield kind, group
             if shape == "dict":
-                if columns := item_columns(group):
+                if len(group) > 1 and (columns := item_columns(group)):
                     pending += [(column, depth + 1) for column in columns.values()]
                     continue
                 key_kinds = set(map(type, group[0] if len(group) == 1 else set().union(*group)))
@@ -63,7 +64,12 @@ def parts_by_class(
                 if enters_records:
                     pending += [(column, depth + 1) for column in _fields(group)]
             elif shape != "leaf":
-                pending.append((list(chain.from_iterable(group)), depth + 1))
+                pending.append((_joined(group), depth + 1))
+
+
+def _joined(collections: Sequence[Any]) -> list[Any]:
+    """Extending a list is faster than a chain, which makes an iterator for each collection."""
+    return reduce(iadd, collections, [])
 
 
 def _unseen(parts: Sequence[Any], seen: dict[int, Any]) -> list[Any]:
