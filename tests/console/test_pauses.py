@@ -1,5 +1,7 @@
 """The console shows which topics are paused, and which have lost messages."""
 
+import time
+
 import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
@@ -74,10 +76,11 @@ def test_schedules_are_shown_if_the_topics_cannot_be_listed(page: Page, listing:
 
 def test_topic_page_counts_expired_and_dropped_messages(page: Page, node: NodeProcess) -> None:
     def has_expired() -> bool:
-        node.ok("/queue/consume", topic="lossy", visibility_ms=1)  # a delivery must not outlast the TTL
+        node.ok("/queue/consume", topic="lossy")
         return bool(node.get("/queue/lossy").json["expired"])
 
-    node.ok("/queue/publish", topic="lossy", data=1, delay_ms=1, ttl_ms=2)
+    node.ok("/queue/publish", topic="lossy", data=1, ttl_ms=1)
+    time.sleep(0.01)  # beyond its TTL, so that no consume takes it
     wait_until(has_expired, "the message to expire")
     node.ok("/queue/settings", topic="lossy", max_length=1, overflow="drop_oldest")
     for _ in range(3):
