@@ -1,8 +1,10 @@
 """Bulk workers in threads and in tasks, on real nodes."""
 
 import asyncio
+import logging
 import threading
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager, nullcontext, suppress
+from contextvars import ContextVar
 from datetime import timedelta
 from decimal import Decimal
 
@@ -334,20 +336,37 @@ async def test_rate_counts_messages_and_reruns_bypass_it(rows):
     assert (rows.sizes, rows.ready()) == ([3, 1, 1, 1], [(4, 0)])
 
 
-async def test_hook_sees_only_shared_headers_so_mixed_tenants_run_alone(rows, sp):
-    seen = []
+def tenant_despite_errors(headers):
+    with suppress(Exception):
+        return headers["tenant"]
+    return "nobody"
 
-    @sp.around_job
+
+@pytest.mark.parametrize(
+    "tenant_in",
+    [
+        lambda headers: headers.get("tenant", "nobody"),
+        lambda headers: headers["tenant"] if "tenant" in headers else "nobody",  # noqa: SIM401
+        tenant_despite_errors,
+    ],
+    ids=["get", "in", "caught"],
+)
+@pytest.mark.each_value
+async def test_hook_that_reads_a_header_gets_lists_with_one_value_of_it(rows, client, caplog, tenant_in):
+    tenant, seen = ContextVar("tenant"), []
+
+    @client.around_job
     @contextmanager
     def as_tenant(job):
-        seen.append((job.headers["region"], job.headers.get("tenant"), job.key))
-        yield job.headers["tenant"]
+        job.headers.get("traceparent")
+        tenant.set(tenant_in(job.headers))
+        yield
 
-    for tenant in "ab":
-        rows.topic.publish(tenant, key=tenant, headers={"tenant": tenant, "region": "eu"})
-    await rows.handle_all()
-    assert seen == [("eu", None, None), ("eu", "a", "a"), ("eu", "b", "b")]
-    assert rows.calls == [["a"], ["b"]]
+    for index, name in enumerate(["a", "b", "a", None, "b"]):
+        rows.topic.publish(index, headers={"traceparent": str(index)} | ({"tenant": name} if name else {}))
+    await rows.handle_all(lambda _: seen.append(tenant.get()), client=client, max=5)
+    assert (seen, rows.calls) == (["a", "b", "nobody"], [[0, 2], [1, 4], [3]])
+    assert not [record for record in caplog.records if record.levelno >= logging.WARNING]
 
 
 async def test_each_message_of_a_mixed_list_has_its_own_headers(rows, sp, name):
