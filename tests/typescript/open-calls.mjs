@@ -171,14 +171,42 @@ test("receive returns each sent signal once and in order, and a timeout takes no
   assert.deepEqual([await job.send("item"), log.warnings.filter((text) => /receiv/.test(text))], [false, []]);
 });
 
-test("the loser of a race receives a signal, and the worker warns of that and of unread signals", async (t) => {
+for (const [rival, call] of [
+  ["a sleep", ({ sleep }) => sleep("deadline", 1)],
+  ["a wait", ({ waitFor }) => waitFor("pause", { timeoutMs: 1 }).catch(() => {})],
+  ["another queue", ({ receive }) => receive("order", { timeoutMs: 1 }).catch(() => {})],
+]) {
+  test(`receive is refused beside one that has lost a race against ${rival}`, async (t) => {
+    const { job } = await durable(t, async (running) => {
+      await Promise.race([running.receive("item"), call(running)]);
+      return await running.receive("item");
+    });
+    await until(async () => /An earlier receive\("item"\) has lost a race/.test((await job.status()).error));
+  });
+}
+
+test("two branches that receive from one queue are not taken for a race", async (t) => {
+  const { job, stopsAt } = await durable(t, async ({ receive, sleep }) => {
+    const readTwo = async () => [await receive("item"), await receive("item")];
+    const [first, second] = await Promise.all([readTwo(), readTwo(), sleep("beside", 1)]);
+    return [...first, ...second].sort();
+  });
+  await stopsAt("item (receive 2)");
+  for (const item of [1, 2, 3, 4]) await job.send("item", item);
+  assert.deepEqual(await job.result(), [1, 2, 3, 4]);
+});
+
+test("the loser of a race may be awaited later, and the worker warns of unread signals", async (t) => {
   const { job, log, stopsAt } = await durable(t, async ({ receive, sleep, waitFor }) => {
-    await Promise.race([receive("item"), sleep("deadline", 1)]);
+    const first = receive("item");
+    await Promise.race([first, sleep("deadline", 1)]);
+    await first;
     const item = await receive("item");
     await waitFor("end");
     return item;
   });
-  await stopsAt("item (receive 2)");
+  await stopsAt("item (receive 1)");
+  await assert.rejects(job.signal("item"), { code: "signal_mismatch" });
   for (const item of ["tea", "rice", "salt"]) await job.send("item", item);
   await stopsAt("end");
   await job.signal("end");

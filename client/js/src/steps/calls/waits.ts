@@ -7,6 +7,7 @@ import type { Scope } from "../../common/scope";
 import { unwrap } from "../../tasks/transformer";
 import { isNamedAfterSignals } from "../replay/call-places";
 import { checkName, NAME_BYTES_MAX, sha256 } from "../storage/names";
+import { LostReceives } from "../signals/lost-receives";
 import { SignalQueues } from "../signals/signal-queues";
 import type { Steps } from "../steps";
 import type { OpenCall, Step, StepKind } from "../storage/journal";
@@ -23,11 +24,14 @@ export class Waits {
   private readonly signalQueues = new SignalQueues();
   /** The waits that have not returned, by name and signals. A loop of races calls such a wait again. */
   private readonly pendingWaits = new Map<string, PendingWait>();
+  private readonly lostReceives: LostReceives;
 
-  constructor(private readonly steps: Steps) {}
+  constructor(private readonly steps: Steps) {
+    this.lostReceives = new LostReceives(steps.run.order);
+  }
 
   async sleep(name: string, ms: number): Promise<void> {
-    await this.pause({ name, kind: "sleep", duration_ms: durationMs(ms) });
+    await this.lostReceives.watch(this.pause({ name, kind: "sleep", duration_ms: durationMs(ms) }));
   }
 
   async waitFor<Signal>(name: string, options: { timeoutMs?: number } = {}): Promise<Signal> {
@@ -50,9 +54,10 @@ export class Waits {
           "would be received twice. Receive it before the step.",
       );
     }
+    if (this.steps.journal.isScoped) this.lostReceives.check(name); // a job that 0.19.0 began must finish
     for (;;) {
       const { step, signal } = this.signalQueues.nextWait(name);
-      const received = await this.awaitSignal(step, [signal], options.timeoutMs);
+      const received = await this.awaitSignal(step, [signal], options.timeoutMs, name);
       if (this.signalQueues.take(received.name)) return received.data as Signal;
     }
   }
@@ -73,10 +78,12 @@ export class Waits {
     name: string,
     signals: string[] | undefined,
     timeoutMs = Infinity,
+    queue?: string,
   ): Promise<ReceivedSignal> {
     const duration_ms = timeoutMs === Infinity ? undefined : durationMs(timeoutMs);
     this.signalQueues.onWait(name, signals);
-    const { state, signal = name } = await this.joinWait({ name, kind: "wait", signals, duration_ms });
+    const wait = this.joinWait({ name, kind: "wait", signals, duration_ms });
+    const { state, signal = name } = await this.lostReceives.watch(wait, queue);
     if (state === "received") {
       return this.steps.readOrMisfit(() => ({ name: signal, data: this.readSignal(signal) }));
     }
