@@ -177,6 +177,11 @@ test("stream refuses a listener and a signal in place of its options", (t) => {
     assert.throws(() => job.stream(options), TypeError);
 });
 
+test("emit refuses an event name before its value", async (t) => {
+  const { job } = await durable(t, (running) => running.emit("token", "Hello"));
+  await assert.rejects(job.result(), /emit takes one value, and no event name/);
+});
+
 function sendText(listener, second) {
   new EventEmitter().on("text", listener).emit("text", "token", second);
 }
