@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 
-import { client, durable, KEEP, until } from "./helpers.mjs";
+import { client, durable, gate, KEEP, until } from "./helpers.mjs";
 
 for (const [title, storedIn, state, react] of [
   ["catches it from progress", "this run", "cancelled", ({ progress }) => progress(1)],
@@ -58,3 +58,18 @@ for (const code of ["job_cancelled", "time_limit_exceeded"]) {
     }
   });
 }
+
+test("the status of a cancelled job names the step that its finally has skipped", async (t) => {
+  const started = gate();
+  const { job } = await durable(t, async ({ step, signal }) => {
+    try {
+      await step("render", () => new Promise((_, reject) => (started.open(), signal.addEventListener("abort", reject))));
+    } finally {
+      await step("destroy machine", () => {});
+    }
+  });
+  await started.opened;
+  await job.cancel();
+  await assert.rejects(job.result(), { code: "job_cancelled" });
+  assert.match((await job.status()).error, /skipped step "destroy machine".*onFailure/);
+});
