@@ -167,6 +167,7 @@ def run_with_retries(steps: Steps, step: Activity, policy: RetryPolicy, step_cal
                 yield from steps.run.delivery.until_decided()
             if _concerns_the_job(steps.run, error) or steps.misfits.is_postponed_by(error):
                 raise error
+            _postpone_saga_for_closed_topic(steps.run, step, error)
             attempt = 1 if stored is None else (stored.failed_attempts or 0) + 1
             delay_s = _backoff_s(steps.run, policy, attempt, error)
             request = _failure_request(steps, step, attempt, error, delay_s)
@@ -220,8 +221,13 @@ def _concerns_the_job(run: Run, error: Exception) -> bool:
     """Such an error is no failure of the step, and passes as it does from a plain step."""
     run.delivery.require_open()
     is_uncounted = isinstance(error, AlreadyDone) or (isinstance(error, Retry) and not error.count_attempt)
-    is_back_pressure = is_lack_of_memory(error) or (run.attempt.is_in_saga and is_closed_topic(error, run.attempt))
-    return is_uncounted or is_back_pressure or run.attempt.poll_interruption() is not None
+    return is_uncounted or is_lack_of_memory(error) or run.attempt.poll_interruption() is not None
+
+
+def _postpone_saga_for_closed_topic(run: Run, step: Activity, error: Exception) -> None:
+    if run.attempt.is_in_saga and is_closed_topic(error, run.attempt):
+        run.delivery.await_open_topic(error)
+        raise run.unwind(step.parents)
 
 
 def _is_rejection(error: Exception) -> bool:

@@ -168,6 +168,18 @@ class DeliveryState:
         if postpones_any_job(refusal) or attempt.is_in_saga or (yield from is_stored_in_saga(attempt)):
             self.await_fitting_code(reason_of(refusal))
 
+    # -- paused and full topics
+
+    def await_open_topic(self, error: BaseException) -> None:
+        """For a retrying step, whose handlers expect only an error that has outlasted its attempts."""
+        if self.misfit is None:
+            self.misfit, self._misfit_delay_s = described(error), MEMORY_RETRY_S
+            self._warn_of_closed_topic(error)
+
+    def _warn_of_closed_topic(self, error: BaseException) -> None:
+        text = "is in a saga, so it runs again every %g s without using an attempt, until it can enqueue: %s"
+        self._attempt.warn_once(text, MEMORY_RETRY_S, described(error))
+
     def check_saga_for(self, error: BaseException | None) -> Flow[None]:
         """A job may meet a closed topic before its first call, and so before it has read its journal."""
         attempt = self._attempt
@@ -220,10 +232,8 @@ class DeliveryState:
         if self._endless_retry is not None and isinstance(error, Retry):
             raise Retry(error.delay, self._endless_retry) from error
         if self._attempt.is_in_saga and is_closed_topic(error, self._attempt):
-            reason = described(error)
-            text = "is in a saga, so it runs again every %g s without using an attempt, until it can enqueue: %s"
-            self._attempt.warn_once(text, MEMORY_RETRY_S, reason)
-            raise Retry(MEMORY_RETRY_S, reason, count_attempt=False) from error
+            self._warn_of_closed_topic(error)
+            raise Retry(MEMORY_RETRY_S, described(error), count_attempt=False) from error
         if self._refused_step is not None and is_lack_of_memory(error):
             _log.warning(
                 "%s runs its step %r again in %g s, without using an attempt, because Redis is nearly full",

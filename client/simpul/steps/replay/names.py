@@ -26,8 +26,6 @@ class Names:
         self._journal = journal
         self._misfits = misfits
         self._used = Claims()
-        self._holders: dict[str, int] = {}
-        """The number of the call that has each name."""
         self._step_numbers: set[int] = set()
         """Of the calls that have got their name. A thread of a pool may have the context of another job's step."""
         self._pending_waits: dict[str, tuple[str, list[str] | None]] = {}
@@ -52,10 +50,9 @@ class Names:
         if name not in self._used:
             self._require_fit(activity, stored)
         is_pending_wait = self._pending_waits.get(name) == (kind, activity.signals)
-        if not is_pending_wait and not self._used.claim(name):
+        if not is_pending_wait and not self._used.claim(name, activity.number):
             raise self.used_twice(activity)
         self._step_numbers.add(activity.number)
-        self._holders[name] = activity.number
         if kind in ("wait", WAIT_FOR_ANY):
             self._pending_waits[name] = kind, activity.signals
         return self._journal.earlier_outcome(name)
@@ -68,9 +65,7 @@ class Names:
 
     def release(self, step: Activity) -> None:
         """Frees the name of a call whose outcome the job has not got, so that the job may make it again."""
-        if self._holders.get(step.name) == step.number:
-            del self._holders[step.name]
-            self._used.release(step.name)
+        self._used.release(step.name, step.number)
 
     def on_return(self, pause: Activity) -> None:
         self._pending_waits.pop(pause.name, None)

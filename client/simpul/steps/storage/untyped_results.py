@@ -8,7 +8,6 @@ read the result. All else, such as a UUID, a time, a set, a dataclass or a model
 from __future__ import annotations
 
 from decimal import Decimal
-from itertools import chain
 from typing import Any
 
 import msgspec
@@ -16,8 +15,9 @@ import msgspec
 from simpul.common.payload import decode, encode
 from simpul.common.payload.notes import StoredNotes
 from simpul.common.payload.parts import shape_of
+from simpul.common.payload.scan import NonTextKeys, parts_by_class
 from simpul.common.payload.value_changed import ValueChanged
-from simpul.common.payload.values import Packed, is_plain_with_tuples, pack, unpack
+from simpul.common.payload.values import Packed, pack, unpack
 
 _MISTAKEN_FOR_TEXT = (Decimal, bytes, bytearray, memoryview)
 _SEQUENCES = ("list", "tuple", "deque", "set")
@@ -26,7 +26,7 @@ _SEQUENCES = ("list", "tuple", "deque", "set")
 def packed(result: Any) -> Packed:
     """Raises what `encode` raises."""
     json = encode(result)
-    if is_plain_with_tuples(result) or not _has_misleading_part(result):
+    if not _has_misleading_part(result):
         return Packed(json)
     return pack(_with_only_misleading_parts(result), None, "the result", "job", json=json)
 
@@ -43,21 +43,8 @@ def read(raw: bytes | msgspec.Raw, notes: StoredNotes, name: str) -> Any:
 
 
 def _has_misleading_part(result: Any) -> bool:
-    """Checks all parts of one depth together, so that each class is examined once and not for each cell."""
-    parts = [result]
-    while parts:
-        examples = dict(zip(map(type, parts), parts, strict=True))
-        if any(issubclass(kind, _MISTAKEN_FOR_TEXT) for kind in examples):
-            return True
-        shapes = {kind: shape_of(example) for kind, example in examples.items()}
-        if all(shape in ("leaf", "record") for shape in shapes.values()):
-            return False
-        mappings = [part for part in parts if shapes[type(part)] == "dict"]
-        if not all(issubclass(kind, str) for kind in set(map(type, chain.from_iterable(mappings)))):
-            return True
-        sequences = [part for part in parts if shapes[type(part)] in _SEQUENCES]
-        parts = list(chain(*sequences, *(mapping.values() for mapping in mappings)))
-    return False
+    groups = parts_by_class(result, enters_records=False)
+    return any(issubclass(kind, (*_MISTAKEN_FOR_TEXT, NonTextKeys)) for kind, _ in groups)
 
 
 def _with_only_misleading_parts(value: Any) -> Any:

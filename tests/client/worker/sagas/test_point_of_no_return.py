@@ -177,6 +177,24 @@ def test_closed_topic_postpones_a_saga_without_an_attempt(app: App, problem: str
     assert (job.status().state, app.effects) == ("done", ["charge"])
 
 
+def test_handler_around_a_retrying_step_does_not_get_the_error_of_a_paused_topic(app: App) -> None:
+    app.sp.topic("receipts").pause()
+
+    async def send() -> None:
+        await app.enqueue("receipts")
+
+    async def program() -> None:
+        await charge(app)
+        try:
+            await app.job.retrying(2).step("send", send)
+        except Exception:
+            await app.job.step("give up", app.do, "give up")
+
+    job = app.start(program)
+    assert (job.status().state, app.effects) == ("delayed", ["charge"])
+    assert "TopicPaused" in str(job.status().error)
+
+
 def test_paused_topic_uses_the_attempts_of_a_job_outside_a_saga(app: App) -> None:
     app.sp.topic("receipts").pause()
 
