@@ -21,7 +21,7 @@ Body = Callable[[Any], Any]
 SCANS = [TaskCall("scan", [1]), TaskCall("scan", [-1])]
 KINDS: dict[str, Body] = {
     "result": lambda job: job.step("result", scan, 1),
-    "untyped": lambda job: job.step("untyped", lambda: {1: (2.0, b"3")}),
+    "untyped": lambda job: job.step("untyped", lambda: {"1": (2.0, {3})}),
     "recovered": lambda job: job.retrying(backoff=0).step("recovered", Flaky(1).run),
     "failure": lambda job: job.retrying(2, backoff=0).step("failure", Flaky(2).run),
     "sleep": lambda job: job.sleep("sleep", 0),
