@@ -61,8 +61,6 @@ class DeliveryState:
     repeats_in_place = False
     """Whether the misfit ends if this process calls the function again."""
     has_cleanup = False
-    has_polled_cancel = False
-    """Whether `is_cancelled` has returned true."""
     _misfit_delay_s = MISFIT_DELAY_S
     _endless_retry: str | None = None
     """Why an uncounted Retry must count."""
@@ -208,8 +206,7 @@ class DeliveryState:
         cancel, has_cleanup = self._attempt.interruption, self.has_cleanup
         if not isinstance(cancel, JobCancelled) or self._attempt.message.is_settled:
             return
-        was_raised = is_async or cancel.__traceback__ is not None
-        if not was_raised and not self.has_polled_cancel:
+        if not is_async and not isinstance(self._attempt.noticed_interruption, JobCancelled):
             return
         if not has_cleanup:  # an earlier run may have stored one
             with suppress(SimpulError):  # the ack reports a lost delivery or an outage

@@ -114,8 +114,7 @@ class Run:
         continues after the function has returned, because no later run would make up for it.
         """
         yield from self.delivery.until_decided()
-        if (interruption := self.attempt.poll_interruption()) is not None:
-            raise interruption.with_traceback(None)
+        self.attempt.raise_if_interrupted()
         is_last_chance = even_if_unawaited and self.function_error is None and self.delivery.misfit is None
         self.require_admitted(step, is_nested=is_last_chance or self.steps.encloses(step))
 

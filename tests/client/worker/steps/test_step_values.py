@@ -187,9 +187,9 @@ def test_step_without_an_annotation_gives_plain_json_in_every_run(
     sp: SimpulFixture, caplog: pytest.LogCaptureFixture
 ) -> None:
     seen = []
-    start(sp, lambda job: (seen.append(job.step("book", lambda: [book(), Decimal(2)])), job.sleep("rest", HOUR_S)))
+    start(sp, lambda job: (seen.append(job.step("book", lambda: [book(), {2}])), job.sleep("rest", HOUR_S)))
     pass_hours(sp)
-    assert (seen, caplog.messages) == ([[{"at": NINE_IN_ROME.isoformat(), "note": None}, "2"]] * 2, [])
+    assert (seen, caplog.messages) == ([[{"at": NINE_IN_ROME.isoformat(), "note": None}, [2]]] * 2, [])
 
 
 def test_reading_an_excluded_field_does_not_refund(sp: SimpulFixture) -> None:
