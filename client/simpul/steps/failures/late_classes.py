@@ -62,6 +62,8 @@ class LateClasses:
 
     def before_send(self) -> None:
         """Raises Misfit if the run is about to be repeated, so that a wrong handler publishes nothing."""
+        if not self._watched:
+            return
         self._repeat_if_possible()
         if self._run.delivery.repeats_in_place:
             raise self._run.unwind(())

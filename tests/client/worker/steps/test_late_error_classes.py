@@ -114,6 +114,22 @@ def test_new_worker_enters_the_handler_of_a_boto3_error(
     assert (ledger, job.status().state, caplog.messages) == (["refund"], "done", [])
 
 
+def test_handler_that_a_new_worker_enters_by_mistake_enqueues_nothing(sp: SimpulFixture) -> None:
+    ledger, clients = Ledger(), [new_client()]
+    ship = sp.task("jobs", name="ship")(lambda: ledger.do("ship"))
+
+    def body(job: RunningJob) -> None:
+        if choose(job, clients[-1], ledger) == "ship":
+            ship.enqueue()
+        job.sleep("rest", HOUR_S)
+
+    job = start(sp, body)
+    sp.drain()
+    clients.append(new_client())
+    pass_hours(sp)
+    assert (ledger, job.status().state) == (["refund"], "done")
+
+
 def test_new_async_worker_enters_the_handler_of_a_boto3_error(sp: SimpulFixture, asp: AsyncSimpul) -> None:
     ledger, clients = Ledger(), [new_client()]
 
