@@ -161,7 +161,7 @@ def test_typescript_corrects_costs_and_shares_receipts_with_python(sp, name, url
         }
         const late = JSON.parse((await sp.rateLimit(`${key} late`, { limit: 10, perMs, cost: 5 })).receipt);
         late.admitted_ms -= 660_000;
-        assert.equal(await sp.correctRateLimit(JSON.stringify(late), { cost: 1 }), 0);
+        await assert.rejects(sp.correctRateLimit(JSON.stringify(late), { cost: 1 }), { code: "refund_too_late" });
         for (const name of [null, new Date(0)]) {
           const { receipt } = await sp.rateLimits(`${key} names`, [{ limit: 10, perMs, name }]);
           assert.equal(await sp.correctRateLimit(receipt, { cost: 0, name }), -1);
