@@ -6,6 +6,7 @@ from typing import Any
 
 from simpul.aio import AsyncJob
 from simpul.blocking import Job
+from simpul.outbox.lookup import Queue
 
 
 class OutboxJob(Job[Any]):
@@ -18,3 +19,10 @@ class AsyncOutboxJob(AsyncJob[Any]):
     async def cancel(self) -> bool:
         """Raises MessageUnknown until the job is published."""
         return await self._topic.cancel(self.id)
+
+
+def queue_of(job: Job[Any] | AsyncJob[Any]) -> Queue:
+    """The topic or subscription of a job that is to get a signal."""
+    if not isinstance(job, Job | AsyncJob):
+        raise TypeError(f"job: {job!r} is not a job. Pass what enqueue returns, or sp.job(topic, id).")
+    return Queue(job.topic, job._topic.subscription)

@@ -8,7 +8,7 @@ from contextvars import Context
 
 from simpul.common.process import start_thread
 from simpul.outbox import in_tests
-from simpul.outbox.publishing import described
+from simpul.outbox.failures import described
 
 SCHEMA_QUERIES = {
     "postgresql": (

@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from concurrent.futures import Future
-from typing import Protocol, TypeVar
+from functools import partial
+from typing import Any, Protocol, TypeVar
 
 from simpul.common.process import start_thread
 from simpul.outbox.rows import KeyedRow, Row
+from simpul.transport.call import Flow
 
 Result = TypeVar("Result")
+Send = Callable[[Flow[Any]], Awaitable[Any]]
+Query = Callable[["partial[Any]"], Awaitable[Any]]
 
 MYSQL = ("mysql", "mariadb")
 UNSAFE_ISOLATION = {
@@ -42,7 +46,7 @@ class Store(Protocol):
         """The topic and id of each row that the workers of `topics` are responsible for, oldest first."""
 
     def read(self, topic: str, ids: Collection[str], before: float | None) -> Sequence[Row]:
-        """The rows with these ids, oldest first."""
+        """The rows with these ids, oldest first. All signals to a job have one id."""
 
     def keys(self, topic: str, texts: Collection[str], before: float | None) -> Sequence[KeyedRow]:
         """The keys of the rows whose jobs contain one of these texts, oldest first. It may ignore case.

@@ -13,8 +13,8 @@ from simpul.common.exceptions.misfit_errors import as_misfit
 from simpul.outbox.rows import Row, grouped
 
 _TOO_LATE = (
-    "Job {!r} of {!r} was not enqueued, because the session's transaction has failed or is prepared, and cannot commit "
-    "it. Call outbox.enqueue earlier, or after session.rollback() has returned."
+    "{} was not enqueued, because the session's transaction has failed or is prepared, and cannot commit it. "
+    "Call the outbox earlier, or after session.rollback() has returned."
 )
 
 
@@ -43,7 +43,7 @@ class PendingRow:
 
     def add_to(self, session: Session) -> None:
         if not session.is_active and not _has_committed(session.get_nested_transaction()):
-            raise as_misfit(RuntimeError(_TOO_LATE.format(self.id, self.topic)))
+            raise as_misfit(RuntimeError(_TOO_LATE.format(self.row.label())))
         if session.is_active and session._flushing:  # SQLAlchemy's manual uses this attribute for `get_bind`
             self.insert(session, [self.row])
         else:

@@ -80,7 +80,7 @@ def worker(project: Path, url: str, *arguments: str) -> Iterator[None]:
 
 
 def test_transactions_relay_and_settings(project: Path, url: str) -> None:
-    assert "Ran 16 tests" in manage(project, "test", "probe.outbox_tests", SIMPUL_URL=url)
+    assert "Ran 19 tests" in manage(project, "test", "probe.outbox_tests", SIMPUL_URL=url)
 
 
 def test_tasks_without_the_outbox_are_enqueued_on_commit(project: Path, url: str) -> None:

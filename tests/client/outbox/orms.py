@@ -1,7 +1,7 @@
 """One interface to the outbox of each ORM, so that they share their tests."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import AbstractContextManager, ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
 from importlib import import_module
 from typing import Any
@@ -12,7 +12,7 @@ from anyio.from_thread import start_blocking_portal
 from asgiref.local import Local
 from django.apps import apps
 from django.db import connections, transaction
-from simpul import Simpul, TaskCall
+from simpul import Job, Simpul, TaskCall
 from simpul.django.outbox import store as django_store
 from simpul.django.outbox.models import APP_NAME, outbox_model
 from simpul.sqlalchemy import Outbox
@@ -53,6 +53,13 @@ def async_engine_of(url: sqlalchemy.URL, setup: Setup = DEFAULTS) -> AsyncEngine
     )
 
 
+@contextmanager
+def rolled_back(block: Callable[[], Any]) -> Iterator[None]:
+    with suppress(ZeroDivisionError), block():
+        yield
+        raise ZeroDivisionError
+
+
 class Orm:
     """`transaction` and `savepoint` roll back after an exception. `enqueue` returns the id of the job."""
 
@@ -60,6 +67,8 @@ class Orm:
     transaction: Callable[[], AbstractContextManager[Any]]
     savepoint: Callable[[], AbstractContextManager[Any]]
     enqueue: Callable[[TaskCall], str]
+    signal: Callable[..., None]
+    """Takes a job, the name of a signal, and its data."""
     execute: Callable[[str], Any]
     """Runs SQL in the transaction."""
     connections_in_use: Callable[[], int]
@@ -87,12 +96,18 @@ class Orm:
             return [self.enqueue(call) for call in calls]
 
     def commit_and_die(self, *calls: TaskCall) -> list[str]:
+        with self.fatal_transaction():
+            return [self.enqueue(call) for call in calls]
+
+    @contextmanager
+    def fatal_transaction(self) -> Iterator[None]:
         """Commits as a caller does that dies before it publishes."""
         with (
             mock.patch("simpul.sqlalchemy.outbox.publish_in_order"),
             mock.patch.object(django_store, "publish_in_order"),
+            self.transaction(),
         ):
-            return self.commit(*calls)
+            yield
 
 
 class Django(Orm):
@@ -132,8 +147,11 @@ class Django(Orm):
 
     def enqueue(self, call: TaskCall) -> str:
         topic, options, _ = origin_of(call)
-        self.outbox.store.queue_of[topic.name] = topic.name
+        self.outbox.store.queue_of[topic.name] = topic.name.removeprefix("django:")
         return self.outbox.add(topic.name, call, options).id
+
+    def signal(self, job: Job[Any], *arguments: Any) -> None:
+        self.outbox.signal(job, *arguments)
 
     def execute(self, statement: str) -> None:
         with connections["default"].cursor() as cursor:
@@ -166,6 +184,9 @@ class SqlAlchemy(Orm):
 
     def enqueue(self, call: TaskCall) -> str:
         return self.outbox.enqueue(self.session, call).id
+
+    def signal(self, job: Job[Any], *arguments: Any) -> None:
+        self.outbox.signal(self.session, job, *arguments)
 
     def execute(self, statement: str) -> None:
         self.session.flush()

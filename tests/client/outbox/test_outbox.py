@@ -11,7 +11,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from contextvars import ContextVar
 from functools import partial
 from pathlib import Path
@@ -27,7 +27,7 @@ from simpul.outbox import relay
 from simpul.outbox.rows import Row
 from simpul.tasks import jobs
 
-from tests.client.outbox.orms import DEFAULTS, Django, Orm, Setup, SqlAlchemy, opened
+from tests.client.outbox.orms import DEFAULTS, Django, Orm, Setup, SqlAlchemy, opened, rolled_back
 from tests.client.outbox.setups import SERIALIZABLE, also_through_pgbouncer, in_every_setup
 from tests.harness.support import DEADLINE_S, cluster, eventually, free_port, redis_server, wait_until
 
@@ -38,13 +38,6 @@ _SERIALIZABLE_SESSION = "SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE"
 once = pytest.mark.parametrize(("kind", "database"), [(SqlAlchemy, "sqlite")], indirect=True)
 """For what depends on neither the store nor the database."""
 Kind = Callable[..., Orm]
-
-
-@contextmanager
-def rolled_back(block: Callable[[], Any]) -> Iterator[None]:
-    with suppress(ZeroDivisionError), block():
-        yield
-        raise ZeroDivisionError
 
 
 def work_until_empty(sp: Simpul, orm: Orm) -> None:
@@ -359,7 +352,7 @@ def test_job_that_the_cluster_would_refuse_raises_before_the_commit(orm: Orm, no
 
 
 @pytest.mark.slow
-@mock.patch.object(relay, "_BATCH_SIZE", 10)
+@mock.patch.object(relay, "BATCH_SIZE", 10)
 @in_every_setup
 @pytest.mark.each_value("kind", "database")
 def test_two_relays_run_each_job_of_a_backlog_once(
@@ -612,7 +605,7 @@ def test_relay_displaces_nothing_from_a_topic_with_drop_oldest(
 
 @pytest.mark.slow
 @once
-@mock.patch.object(relay, "_BATCH_SIZE", 2)
+@mock.patch.object(relay, "BATCH_SIZE", 2)
 def test_row_of_an_ended_job_is_deleted_behind_rows_that_the_topic_refuses(sp: Simpul, orm: Orm, note: Any) -> None:
     refused = orm.commit_and_die(*map(note.call, range(3)))
     sp.job(note.topic, *orm.commit(note.call("cancelled"))).cancel()
@@ -623,7 +616,7 @@ def test_row_of_an_ended_job_is_deleted_behind_rows_that_the_topic_refuses(sp: S
 
 @pytest.mark.slow
 @once
-@mock.patch.object(relay, "_BATCH_SIZE", 10)
+@mock.patch.object(relay, "BATCH_SIZE", 10)
 def test_rows_of_a_backlog_share_lookups_and_a_new_row_does_not_wait_for_them(
     sp: Simpul, orm: Orm, note: Any, ran: list, monkeypatch: pytest.MonkeyPatch
 ) -> None:

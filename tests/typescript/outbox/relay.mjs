@@ -59,6 +59,13 @@ test("the relay publishes the notes and the large integers of a row unchanged", 
   assert.deepEqual([data.args, notes], [[2n ** 63n + 1n], { zones: ["Europe/Rome"] }]);
 });
 
+test("a small BigInt argument keeps its type", async (t) => {
+  const { ran, commit, workUntilEmpty } = await shop(t);
+  await commit({ cents: 42n, items: 2 }, { key: "ada" });
+  await workUntilEmpty();
+  assert.deepEqual(ran, [{ cents: 42n, items: 2 }]);
+});
+
 test("jobs of one transaction keep their order, also under a frozen clock", async (t) => {
   const { ran, commitAll, workUntilEmpty } = await shop(t);
   const frozen = Date.now();
@@ -115,7 +122,7 @@ test("a job that the cluster would refuse throws before the insert", async (t) =
   const call = tasks.call("note", [1]);
   const deepest = await db.transaction(async (transaction) => {
     for (const options of refused) await assert.rejects(async () => enqueue(transaction, 1, options), TypeError);
-    for (const value of ["x".repeat(2 ** 20), nested(127), 1n]) {
+    for (const value of ["x".repeat(2 ** 20), nested(127), new Map()]) {
       await assert.rejects(async () => enqueue(transaction, value), TypeError);
     }
     await assert.rejects(outbox.enqueue(transaction, { ...call, options: { coalesce: true } }), /cannot coalesce/);

@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 
+import { currentJob } from "simpul";
+
 import { client, gate, range, shorten, until } from "./helpers.mjs";
 import { LIBRARIES, prisma8 } from "./libraries.mjs";
 import { checkAgain, DAY_MS, ids, ROLLBACK, shop, sql, untilRows } from "./shop.mjs";
@@ -36,6 +38,15 @@ for (const library of process.argv.slice(2)) {
         assert.equal((await sp.job(ship.topic, ship.id).status()).state, "waiting");
         await workUntilEmpty();
         assert.deepEqual([ran, log.warnings], [["charge\0", "ship"], []]);
+      });
+
+      test(`with ${setup}, a committed signal reaches its job`, async (t) => {
+        const { db, log, outbox, commit, work } = await shop(t, { library, url });
+        const [job, data] = [await commit(1), { z: "\0é😀'$1\\" }];
+        await db.transaction((transaction) => outbox.signal(transaction, job, "paid?", data));
+        work({ note: () => currentJob().waitFor("paid?") });
+        await untilRows();
+        assert.deepEqual([await job.result(), log.warnings], [data, []]);
       });
 
       if (!REPORTS_AUTOCOMMIT.includes(library)) continue;

@@ -1,18 +1,22 @@
 """The outboxes of TypeScript and SQLAlchemy have the same table, and each relays the other's rows."""
 
+import json
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
 import sqlalchemy
-from simpul import Simpul, TaskCall
+from simpul import Job, Simpul, TaskCall, current_job
 from simpul.outbox.rows import key_text
+from simpul.outbox.signal_rows import signal_row_id
 from simpul.sqlalchemy import Outbox
 from simpul.sqlalchemy.store import SqlStore
+from simpul.tasks import jobs
 from sqlalchemy.orm import Session
 
+from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.support import DEADLINE_S, wait_until
-from tests.typescript.package import run
+from tests.typescript.package import bundle_client, run
 
 pytestmark = pytest.mark.slow
 
@@ -40,6 +44,12 @@ def outbox(sp: Simpul, engine: sqlalchemy.Engine) -> Outbox:
 @pytest.fixture
 def typescript(folder: Path, env: dict[str, str]) -> Callable[..., str]:
     return lambda *arguments: run("node", "program.mjs", *arguments, cwd=folder, env=env)
+
+
+@pytest.fixture
+def old_relay(folder: Path, env: dict[str, str], tmp_path: Path) -> Callable[[], str]:
+    bundle_client(Release(COMMITS["0.19.0"], tmp_path).tree, tmp_path / "old.cjs")
+    return lambda: run("node", "old-relay.mjs", tmp_path / "old.cjs", cwd=folder, env=env)
 
 
 def count_rows(engine: sqlalchemy.Engine) -> int:
@@ -90,3 +100,57 @@ def test_typescript_relays_a_row_of_python_without_rounding_its_numbers(sp, engi
     message.ack()
     typescript("flush", "t")
     assert count_rows(engine) == 0
+
+
+def signals_of(sp: Simpul, job: Job) -> dict[str, object]:
+    found = json.loads(sp._run(jobs.finding(job._topic, job.id, 0)))
+    return {signal["name"]: signal["data"] for signal in found.get("journal", {}).get("signals", ())}
+
+
+def test_python_relays_a_signal_of_typescript_and_deletes_it_at_the_end(sp, engine, outbox, typescript) -> None:
+    outbox.table.create(engine)
+    payments = []
+    sp.task("paid", name="pay")(lambda: payments.append(current_job().wait_for("paid"))).options(id="é-7").enqueue()
+    typescript("signal", "paid")
+    with sp.running_workers():
+        wait_until(lambda: count_rows(engine) == 0, "an empty outbox")
+    assert payments == [2**70]
+
+
+def test_python_commit_first_sends_a_transformed_signal_of_typescript(sp, engine, outbox, typescript) -> None:
+    outbox.table.create(engine)
+    typescript("signal with a transformer", "transformed")
+    job = sp.job("transformed", "é-7")
+    with Session(engine) as session, session.begin():
+        outbox.signal(session, job, "paid", "too late")
+    assert signals_of(sp, job)["paid"]["$transformed"]["meta"]["values"] == ["Date"]
+
+
+def test_typescript_relays_a_signal_of_python_to_a_subscription_unchanged(sp, engine, outbox, typescript) -> None:
+    outbox.table.create(engine)
+    billing = sp.topic("signals from python").subscribe("billing")
+    data = {"2": [2**70 + 1, 1.0, '\0"},:\\'], "1": None, "data": {}, "key": "ada"}
+    with engine.begin() as connection:
+        job = outbox.enqueue(connection, sp.task(billing, name="pay")(lambda: None).call())
+        outbox.signal(connection, job, "paid", data)
+    typescript("flush", "t")
+    assert repr(signals_of(sp, job)) == repr({"paid": data})
+    billing.consume()[0].ack()
+    typescript("flush", "t")
+    assert count_rows(engine) == 0
+
+
+def test_typescript_relay_of_0_19_0_leaves_a_signal_in_the_table(
+    sp, engine, outbox, old_relay: Callable[[], str]
+) -> None:
+    outbox.table.create(engine)
+    with engine.begin() as connection:
+        job = outbox.enqueue(connection, TaskCall("note", [1]), topic="old relay")
+        outbox.signal(connection, job, "paid", {"task": "note", "args": [], "headers": {}, "key": "ada"})
+        outbox.enqueue(connection, sp.task("old relay", name="note")(lambda _: None).options(key="ada").call(2))
+    assert old_relay().splitlines()[:-1] == ["1", "2"]  # the last line reports the end of the burst
+    with engine.connect() as connection:
+        ((row_id, is_postponed),) = connection.exec_driver_sql("SELECT id, check_at > enqueued_at FROM simpul_outbox")
+    assert (row_id, is_postponed) == (signal_row_id(job.id), True)
+    status = sp.topic("old relay").status()
+    assert (status.ready, status.delayed, status.dead) == (0, 0, 0)

@@ -75,6 +75,10 @@ def test_relay_follows_the_rules_of_the_outbox(folder: Path, env: dict[str, str]
     run_suite("relay.mjs", folder=folder, env=env)
 
 
+def test_committed_signals_reach_their_jobs(folder: Path, env: dict[str, str]) -> None:
+    run_suite("signals.mjs", folder=folder, env=env)
+
+
 def test_sweeps_keep_the_order_of_a_key(folder: Path, env: dict[str, str]) -> None:
     run_suite("key-order.mjs", folder=folder, env=env)
 

@@ -22,6 +22,9 @@ export async function enqueue(
     await kysely.transaction().execute((transaction) => sp.outbox(kysely).enqueue(transaction, call)),
     await outbox.enqueue((text, values) => client.query(text, values), call),
   ];
+  await outbox.signal(client, jobs[0]!, "paid", { by: "card" });
+  // @ts-expect-error an id is no job
+  await outbox.signal(client, "a", "paid");
   // @ts-expect-error a promise of a connection is no transaction
   await outbox.enqueue(pool.connect(), call);
   return jobs;

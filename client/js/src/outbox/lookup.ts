@@ -1,10 +1,10 @@
 /** The requests with which a relay finds the jobs of a topic, and the room that it has for more. */
 
 import type { Schemas } from "../common/api";
-import { asSimpulError } from "../common/errors";
 import { readTopic } from "../queue/settings";
 import type { Source } from "../queue/source";
 import type { Transport } from "../transport/transport";
+import { isUnknown } from "./failures";
 
 const PAGE_SIZE = 100;
 /** A page costs about as much as this many single lookups. */
@@ -93,7 +93,7 @@ function subscriptionsOf({ subscriptions }: TopicState): string[] {
 }
 
 function ignoreUnknown(error: unknown): undefined {
-  if (["message_unknown", "subscription_unknown"].includes(asSimpulError(error).code)) return undefined;
+  if (isUnknown(error)) return undefined;
   throw error;
 }
 

@@ -3,8 +3,9 @@
 import { waitAtMost } from "../common/clock";
 import { asSimpulError } from "../common/errors";
 import type { Transport } from "../transport/transport";
+import { described } from "./failures";
 import { Lookup } from "./lookup";
-import { described, type Missing, type RowPublisher } from "./publishing";
+import type { Missing, RowPublisher } from "./publishing";
 import { epochS, labelOf, nextCheckAt, type Row, storedJob } from "./rows";
 import { SharedBatches } from "./shared-batches";
 import type { KeyedRow, Store } from "./store";

@@ -1,8 +1,8 @@
 /** Searches one outbox for the row of a job that the cluster does not know, and publishes that row. */
 
 import { waitAtMost } from "../common/clock";
+import { described } from "./failures";
 import type { OnDemandPublisher } from "./on-demand";
-import { described } from "./publishing";
 import type { Queries } from "./queries";
 import { SharedBatches } from "./shared-batches";
 import type { Store, StoredRow } from "./store";

@@ -14,14 +14,17 @@ APP_NAME, APP_LABEL = "simpul.django.outbox", "simpul_outbox"
 @cache
 def outbox_model() -> Any:
     class OutboxTask(models.Model):
-        """A task that has not ended. Times are in seconds since 1970, which no time zone setting affects."""
+        """A task that has not ended, or a signal to it.
+
+        Times are in seconds since 1970, which no time zone setting affects.
+        """
 
         id = models.CharField(max_length=128, primary_key=True)
-        """Also the id of the job and of the task's result."""
+        """Also the id of the job and of the task's result. A signal has an id of its own."""
         backend = models.CharField(max_length=100)
         queue = models.CharField(max_length=100)
         job = models.TextField()
-        """A StoredJob as JSON. PostgreSQL's jsonb would reorder keys and refuse NUL characters."""
+        """A StoredJob or a StoredSignal as JSON. PostgreSQL's jsonb would reorder keys and refuse NUL characters."""
         enqueued_at = models.FloatField()
         check_at = models.FloatField(db_index=True)
         """When a relay next looks the job up."""

@@ -179,8 +179,38 @@ class Transactions(OutboxMixin, TransactionTestCase):
         self.assertEqual((len(self.simpul.messages("dead")), OutboxTask.objects.count()), (1, 0))
         self.assertEqual(self.simpul.messages(TOPIC, "ready"), [])
 
+    def test_a_signal_takes_a_result_or_its_id_and_shares_the_fate_of_another_database(self):
+        outbox = task_backends["default"].outbox
+        first, second = tasks.await_payment.enqueue(), tasks.await_payment.enqueue()
+        with rolled_back("other"):
+            outbox.signal(first, "paid", "rolled back")
+        with transaction.atomic():
+            outbox.signal(first, "paid", "by result")
+            outbox.signal(second.id, "paid", "by id")
+            self.assertEqual(self.drained(), [])
+        self.assertCountEqual(self.drained(), ["by result", "by id"])
+        self.assertEqual(OutboxTask.objects.count(), 0)
+
+    def test_a_signal_that_no_relay_would_send_is_refused(self):
+        backend = task_backends["default"]
+        for target, message in (
+            (tasks.note.using(backend="other").enqueue(1), "the outbox of that backend"),
+            (backend.client.job("orders", "order-7"), "no relay would send"),
+            ("order-7", "neither a TaskResult"),
+        ):
+            with self.assertRaisesMessage(ValueError, message):
+                backend.outbox.signal(target, "paid")
+
 
 class InTestCase(OutboxMixin, TestCase):
+    def test_drain_sends_the_signals_that_have_rows(self):
+        result = tasks.await_payment.enqueue()
+        with rolled_back():
+            task_backends["default"].outbox.signal(result, "paid", "dropped")
+        self.assertEqual(self.drained(), [])
+        task_backends["default"].outbox.signal(result, "paid", "kept")
+        self.assertEqual((self.drained(), OutboxTask.objects.count()), (["kept"], 0))
+
     def test_drain_runs_the_tasks_that_have_rows(self):
         with transaction.atomic():
             result = tasks.note.enqueue("kept")

@@ -61,6 +61,11 @@ async def collect():
 
 
 @task
+def await_payment():
+    ran.append(current_job().wait_for("paid"))
+
+
+@task
 def record(value):
     ran.append(value)
     return value
