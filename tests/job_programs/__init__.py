@@ -13,7 +13,8 @@
     model.py      checks them, with saga_rules.py. Both read them by delivery, from runs.py
     families/     has scenarios and rules of its own, for the order of effects in sagas
     races/        compares races and gathers with the same function in memory
-    handlers/     has `try`, `finally` and timeouts around steps, and a ledger of their effects
+    replays/      has handlers, helpers, sets, locks and messages outside of steps, and a ledger of their effects
+    single_runs.py  lets the last two run one delivery at a time, each on a worker of their choice
 
 A seed decides the scenario, and events of the run trigger its faults. The order of concurrent events may still differ
 between two runs, so replay a rare failure with `--repeat`.

@@ -7,11 +7,11 @@ from pathlib import Path
 
 from simpul.testing.server import server
 
-from tests.job_programs.handlers.trial import COMMANDS, violations_of
+from tests.job_programs.replays.trial import COMMANDS, violations_of
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(prog="python -m tests.job_programs.handlers", description=__doc__)
+    parser = argparse.ArgumentParser(prog="python -m tests.job_programs.replays", description=__doc__)
     parser.add_argument("--seed", type=int, default=1, help="the first seed")
     parser.add_argument("--seeds", type=int, default=100, help="how many seeds")
     parser.add_argument("--worker", choices=COMMANDS, default="async")

@@ -7,9 +7,8 @@ handler.
 
 from collections import Counter
 
-from tests.job_programs.handlers.program import Operation
-
-Line = list[str]
+from tests.job_programs.replays.job_files import Line
+from tests.job_programs.replays.program import Operation
 
 
 def check_ledger(program: list[Operation], ledger: list[Line], dead_reason: str | None) -> None:

@@ -5,9 +5,10 @@ from pathlib import Path
 import pytest
 
 from tests.client.worker import drained
-from tests.job_programs.handlers.ledger import Line, check_ledger
-from tests.job_programs.handlers.program import catch, step
-from tests.job_programs.handlers.trial import COMMANDS, violations_of
+from tests.job_programs.replays.job_files import Line
+from tests.job_programs.replays.ledger import check_ledger
+from tests.job_programs.replays.program import catch, step
+from tests.job_programs.replays.trial import COMMANDS, violations_of
 from tests.typescript.package import built
 
 movable_url = drained.movable_url
