@@ -25,7 +25,6 @@ from the proxy:
     refused      receipt, path, code
     releasing    resource, token
 from the driver and the faults:
-    old_worker   worker: it starts with the client of a release
     enqueued, signalled, dead, lost, ended    id, and details
     redriven, skipped    id; and restart, or the reason
     final        id, state: of each job that has run, when the topics are drained

@@ -35,6 +35,11 @@ def _disconnect(request: web.BaseRequest) -> web.Response:
     return web.Response()
 
 
+def _operation_name(stored: dict[str, Any]) -> str | None:
+    """A call inside a step is stored as `outer > inner`. The names of operations are unique without that prefix."""
+    return stored["name"].rpartition(" > ")[2] if stored.get("name") else None
+
+
 def _may_wait(fields: dict[str, Any]) -> bool:
     return bool(fields.get("wait_ms") or fields.get("timeout"))
 
@@ -94,7 +99,7 @@ class Proxy:
         receipt = fields.get("receipt") or fields.get("receipts", [None])[0]
         if request.path == "/queue/consume" and not self._history.find("polling", worker=port):
             self._history.add("polling", worker=port)
-        faults = self._triggered(request.path, receipt, fields.get("name"))
+        faults = self._triggered(request.path, receipt, _operation_name(fields))
         for fault in faults:
             if not fault.after_request:
                 await self._strike(fault, request, port, receipt)
@@ -185,9 +190,9 @@ class Proxy:
             add("refused", receipt=receipt, path=path, code=response["code"])
         elif path == "/queue/step":
             for step in (request, *request.get("following", ())):
-                add("stored", receipt=receipt, name=step["name"])
+                add("stored", receipt=receipt, name=_operation_name(step))
         elif path == OF_SAGAS["on_failure"]:
-            add("registered", receipt=receipt, name=request["name"], id=response["id"])
+            add("registered", receipt=receipt, name=_operation_name(request), id=response["id"])
         elif path in OF_SAGAS.values():
             self._record_step(receipt, path, response)
         elif path in _SETTLING and response.get("suspended", True):
@@ -198,13 +203,13 @@ class Proxy:
                     add("refused", receipt=settled, path=path, code=refusals[settled])
                 else:
                     error = request.get("error") or request.get("reason")
-                    add("settled", receipt=settled, how=how, error=error, pause=request.get("name"))
+                    add("settled", receipt=settled, how=how, error=error, pause=_operation_name(request))
 
     def _record_step(self, receipt: str | None, path: str, response: dict[str, Any]) -> None:
         step = response.get("step", response)
         if step.get("failure", {}).get("final") or (
             step["state"] == "done" and step.get("children", {}).get("failures")
         ):
-            self._history.add("concluded", receipt=receipt, name=step["name"])
+            self._history.add("concluded", receipt=receipt, name=_operation_name(step))
         if "refused" in response:
             self._history.add("refused", receipt=receipt, path=path, code=response["refused"])

@@ -1,14 +1,12 @@
 """Groups the events of a history by delivery, for the rules of the model."""
 
-import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from tests.job_programs.history import Event, History
-from tests.job_programs.scenario import Scenario, walk
+from tests.job_programs.scenario import Scenario
 
 _CANNOT_BE_STOPPED = ("threads", "django", "typescript")
-_QUOTED_NAME = re.compile(r"""['"](.+?)['"]""")
 
 
 @dataclass
@@ -86,17 +84,7 @@ class Rules:
 
     def replays_ask_for_all_stored_steps(self) -> Iterator[str]:
         """The programs are deterministic, so this warning is false, also for nested steps and the losers of races."""
-        for unasked in self._history.find("unasked"):
-            names = set(_QUOTED_NAME.findall(unasked.text.partition("stored steps")[2]))
-            if not names or names - self._unmarked_nested_steps(before=unasked):
-                yield unasked.text
-
-    def _unmarked_nested_steps(self, before: Event) -> set[str]:
-        """The nested steps of the jobs that an old worker has run. It stores them like other steps."""
-        old_workers = {event.worker for event in self._history.find("old_worker")}
-        jobs = {run.job for run in self._history.find("run") if run.worker in old_workers and run.index < before.index}
-        steps = [operation for job in jobs for operation in walk(self._programs[job]) if operation["op"] == "step"]
-        return {nested["name"] for step in steps for nested in walk(step.get("body", []))}
+        return (unasked.text for unasked in self._history.find("unasked"))
 
     def _faults(self, name: str, **fields: object) -> list[Event]:
         return self._history.find("fault", name=name, **fields)

@@ -9,7 +9,8 @@ sleep   for `ms`
 wait    for the signal of its name, or for `any` of several, for at most `ms`. `signals` says when each is sent: `early`
         before the job runs, `racing` when it reaches the wait, `late` when it is suspended there.
         With `queue`, it is a `receive` of that name, and its signal is sent with `send`
-lock    runs `body` in the block of the lock `resource`
+lock    runs `body` in the block of the lock `resource`. Around several steps, it `is_semaphore` with one permit,
+        because a job may call only one step under an exclusive lock
 group   runs `branches` concurrently. `gather` raises the first error and leaves the others running, `task_group`
         cancels them where the language can, and `race` continues after the first branch and ignores all values
 children    runs `jobs`, on the second topic if `elsewhere`. It uses `child` if `single`, and may `return_failures`.
@@ -328,7 +329,7 @@ class _Generator:
                     program.append(self._wait())
                 case "lock":
                     body = self._program(**inner | {"locks": False, "pauses": pauses and self._has("pause_in_lock")})
-                    program.append(self._operation("lock", resource=self.random.choice("ab"), body=body))
+                    program.append(self._lock(self.random.choice("ab"), body))
                 case "leaf_lock":
                     program.append(self._operation("lock", resource="c", body=[self._step(is_concurrent=True)]))
                 case "group":
@@ -340,6 +341,11 @@ class _Generator:
                 case "saga":
                     program.append(self._saga_operation())
         return program
+
+    def _lock(self, resource: str, body: Program) -> Operation:
+        if sum(operation["op"] in ("step", "children") for operation in walk(body)) > 1:
+            return self._operation("lock", resource=f"semaphore-{resource}", body=body, is_semaphore=True)
+        return self._operation("lock", resource=resource, body=body)
 
     def _has(self, feature: str) -> bool:
         return feature in self._features

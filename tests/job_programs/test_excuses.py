@@ -31,7 +31,6 @@ PROGRAM = [
     step("timed", timeout_ms=300),
     step("retrying", attempts=1),
     step("timed retry", attempts=1, timeout_ms=300),
-    step("outer", body=[step("nested")]),
     step("batch", batch={"members": [job_of("member", "resize")], "then": job_of("then", "notify")}),
     {"op": "group", "name": "group", "how": "task_group", "branches": [[step("grouped")]]},
     {"op": "wait", "name": "approval", "signals": ["approved"], "ms": 100},
@@ -116,10 +115,6 @@ def abandoned(delivery: Delivery, after_s: float) -> Events:
     return delivered + delivery.begin + delivery.event("abandoned", at=100)
 
 
-def unasked(names: str) -> Events:
-    return event("unasked", text=f"Job 'job' has returned, but this run never asked for its stored steps {names}.")
-
-
 def timed_out(name: str) -> Events:
     return first.event("failure", name=name, value=["TimeoutError", "", 1])
 
@@ -189,22 +184,6 @@ CASES: dict[str, dict[str, list[Events]]] = {
             unless_excused(abandoned(first, 1)),
             excuse(abandoned(first, 1.8)),
             planted(abandoned(second, 1)),
-        ],
-    },
-    "replays_ask_for_all_stored_steps": {
-        "old worker, and a step that is not nested": [
-            excuse(event("old_worker", worker=1)),
-            first.begin,
-            unasked("'nested'"),
-            planted(unasked("'nested', 'charge'")),
-        ],
-        "old worker that has not run the job yet": [
-            excuse(event("old_worker", worker=2)),
-            first.begin,
-            child_again.begin,
-            planted(unasked('"nested"')),
-            second.begin,
-            unasked('"nested"'),
         ],
     },
     "runs_of_a_key_do_not_overlap": {

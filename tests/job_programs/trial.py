@@ -169,8 +169,6 @@ class Trial:
             "outbox": self._scenario.outbox,
             "database": str(self._database),
         }
-        if worker.is_old:
-            self._history.add("old_worker", worker=port)
         client = (self._servers.release.tree if worker.is_old else ROOT) / "client"
         env = {name: value for name, value in os.environ.items() if not name.startswith(("SIMPUL_", "DJANGO_"))}
         env |= {"JOB_PROGRAMS": json.dumps(settings), "PYTHONPATH": os.pathsep.join((str(client), str(ROOT)))}

@@ -58,8 +58,8 @@ export async function interpret(body, { job, Retry, callChild, withLock, effects
         await this.step({ name: `${call} got ${outcome}` });
       }
     },
-    async lock({ name, body }) {
-      await withLock(name, () => sequence(body));
+    async lock({ name, body, is_shared }) {
+      await withLock(name, () => sequence(body), is_shared);
     },
     async sleep({ name, hours }) {
       await job.sleep(name, hours * HOUR_MS);

@@ -17,7 +17,7 @@ _BLOCK_S = 0.2
 class Interpreter:
     job: Any
     call_child: Callable[[int], Any]
-    new_lock: Callable[[str], AbstractAsyncContextManager[Any]]
+    new_lock: Callable[[str, bool], AbstractAsyncContextManager[Any]]
     effects: list[str]
     """Each execution of a step's function appends to it. Retries need those of the earlier runs, too."""
     report: Callable[[str], None] = lambda _: None
@@ -66,7 +66,7 @@ class Interpreter:
 
     async def hang(self, name: str, under_lock: bool) -> None:
         async def hanging() -> None:
-            async with self.new_lock(name) if under_lock else nullcontext():
+            async with self.new_lock(name, False) if under_lock else nullcontext():
                 await asyncio.Event().wait()
 
         try:
@@ -84,8 +84,8 @@ class Interpreter:
             self.report(call)
             await self.step(f"{call} got {outcome}")
 
-    async def lock(self, name: str, body: list[Any]) -> None:
-        async with self.new_lock(name):
+    async def lock(self, name: str, body: list[Any], is_shared: bool) -> None:
+        async with self.new_lock(name, is_shared):
             await self.sequence(body)
 
     async def sleep(self, name: str, hours: int) -> None:

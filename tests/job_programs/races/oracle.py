@@ -34,10 +34,6 @@ class Expected:
     """From this hour on, that depends on the order of concurrent steps, or of unrelated events in one hour."""
     has_concurrent_lock: bool = False
     """Whether a lock is acquired or released beside another call. Timing then decides the order in a replay."""
-    late_choice_from: float = math.inf
-    """When a late worker first has to order a child, a retry or a new wait among other events."""
-    deferred_timeout_from: float = math.inf
-    """When the first timeout ends that the last release would have started later, after an earlier sleep or wait."""
 
     @property
     def is_ambiguous(self) -> bool:
@@ -96,7 +92,7 @@ class _Job:
         return data
 
     @asynccontextmanager
-    async def _lock(self, _name: str) -> AsyncIterator[None]:
+    async def _lock(self, _name: str, _is_shared: bool) -> AsyncIterator[None]:
         await self._call("lock")
         yield
         await self._call("lock")
@@ -136,11 +132,7 @@ class _Job:
             self._end(first)
 
     def _start_timers(self) -> None:
-        expected = self._expected
-        first_pause = next((call for call in self._calls if call.kind in ("sleep", "wait")), None)
         for call in self._calls:
-            if call.kind == "wait" and call is not first_pause and call.ends_at == math.inf:
-                expected.deferred_timeout_from = min(expected.deferred_timeout_from, self._now + call.hours)
             call.ends_at = min(call.ends_at, self._now + call.hours)
 
     def _sent_at(self, signal: str) -> float:
@@ -167,14 +159,9 @@ class _Job:
             first.outcome.set_result(Signal(name, name))
 
     def _choose_late(self, first: _Call) -> _Call:
-        """A child or a retry beats overdue timers. Notes a choice that depends on the release."""
-        ready = [call for call in self._calls if self._ready_at(call) <= self._now]
-        steps = [call for call in ready if call.kind in ("child", "retry")]
-        signalled = [call for call in ready if self._event_at(call) < call.ends_at]
-        has_new_wait = len(ready) > 1 and any(call.started_at == self._now for call in signalled)
-        if has_new_wait or (steps and len(steps + signalled) > 1):
-            self._expected.late_choice_from = min(self._expected.late_choice_from, self._now)
-        return steps[0] if steps else first
+        """A child or a retry beats overdue timers."""
+        ready = (call for call in self._calls if self._ready_at(call) <= self._now)
+        return next((call for call in ready if call.kind in ("child", "retry")), first)
 
 
 def expected_of(program: Program) -> Expected:
@@ -185,6 +172,4 @@ def expected_of(program: Program) -> Expected:
         is_done=runs[0].is_done,
         ambiguous_from=min([*differences, *(run.ambiguous_from for run in runs)]),
         has_concurrent_lock=any(run.has_concurrent_lock for run in runs),
-        late_choice_from=min(run.late_choice_from for run in runs),
-        deferred_timeout_from=min(run.deferred_timeout_from for run in runs),
     )

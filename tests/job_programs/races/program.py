@@ -82,8 +82,9 @@ def block(name: str) -> Operation:
     return {"op": "block", "name": name}
 
 
-def lock(name: str, *body: Operation) -> Operation:
-    return {"op": "lock", "name": name, "body": body}
+def lock(name: str, *body: Operation, is_shared: bool = False) -> Operation:
+    """A job may call only one step under a lock that is not shared."""
+    return {"op": "lock", "name": name, "body": body, "is_shared": is_shared}
 
 
 def gather(*branches: list[Operation]) -> Operation:
@@ -148,7 +149,10 @@ def generate_for_comparison(seed: int, *, can_cancel: bool) -> Program:
             operation["branches"] = [list(map(varied, branch)) for branch in operation["branches"]]
         elif operation.get("loses_delivery"):
             operation = retry(operation["name"], random.randint(1, 200))
-        return lock(f"lock {next(numbers)}", operation) if random.random() < lock_share else operation
+        if random.random() >= lock_share:
+            return operation
+        has_one_step = operation["op"] in ("step", "retry", "sleep", "wait")
+        return lock(f"lock {next(numbers)}", operation, is_shared=not has_one_step)
 
     unsent = {name for name in program.signals if random.random() < 0.3}
     unsent |= {name.replace(" #1", " #2") for name in unsent}

@@ -32,7 +32,7 @@ async function program(body) {
   programId = job.id;
   const report = (name) => appendFileSync(tracePath, `${JSON.stringify([job.id, run, name])}\n`);
   const callChild = (hours) => tasks.call("child", [hours]);
-  const withLock = (name, work) => sp.withLock(`${job.id} ${name}`, { waitMs: Infinity }, work);
+  const withLock = (name, work, shared) => sp.withLock(`${job.id} ${name}`, { waitMs: Infinity, shared }, work);
   const signalSelf = (name, numbered) => sp.job(topic, job.id)[numbered ? "send" : "signal"](name);
   await interpret(body, { job, callChild, withLock, effects: [], report, loseDelivery, signalSelf });
 }

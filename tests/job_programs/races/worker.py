@@ -44,8 +44,8 @@ def main(url: str, topic: str, trace_path: str) -> None:
             with Simpul(url) as other:
                 other._call(Call("/queue/nack", json.dumps(body).encode()))
 
-    def new_lock(name: str) -> Any:
-        return sp.lock(f"{current_job().id} {name}", wait=None)
+    def new_lock(name: str, is_shared: bool) -> Any:
+        return sp.lock(f"{current_job().id} {name}", wait=None, shared=is_shared)
 
     async def signal_self(name: str, numbered: bool) -> None:
         job = sp.job(topic, current_job().id)

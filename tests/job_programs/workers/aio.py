@@ -99,7 +99,7 @@ async def wait_for(run: Run, operation: dict[str, Any]) -> Values:
 
 async def lock(run: Run, operation: dict[str, Any]) -> Values:
     with run.reporting_lost_lock():
-        async with sp.lock(**run.lock_options(operation)) as held:
+        async with run.lock(sp, operation) as held:
             with run.holding(held):
                 return await sequence(run, operation["body"])
 

@@ -84,7 +84,7 @@ def wait_for(run: Run, operation: dict[str, Any]) -> Values:
 
 
 def lock(run: Run, operation: dict[str, Any]) -> Values:
-    with run.reporting_lost_lock(), sp.lock(**run.lock_options(operation)) as held, run.holding(held):
+    with run.reporting_lost_lock(), run.lock(sp, operation) as held, run.holding(held):
         return sequence(run, operation["body"])
 
 

@@ -150,10 +150,11 @@ const operations = {
     return { [name]: value };
   },
 
-  async lock(run, { resource, body }) {
+  async lock(run, { resource, body, is_semaphore }) {
+    const options = { ttlMs: leaseMs, waitMs: Infinity, limit: is_semaphore ? 1 : undefined };
     const reportIfLost = (error) => error?.code === "lock_lost" && report(run, "lock_lost");
     try {
-      return await sp.withLock(`${topic}:${resource}`, { ttlMs: leaseMs, waitMs: Infinity }, (held) => {
+      return await sp.withLock(`${topic}:${resource}`, options, (held) => {
         report(run, "locked", { resource: held.name, token: held.token });
         held.signal.addEventListener("abort", () => reportIfLost(held.signal.reason));
         return sequence(run, body);

@@ -109,9 +109,9 @@ class Run:
         if outcomes[-1] != "done":
             raise (Reject if outcomes[-1] == "reject" else PlannedFailure)(f"{name} fails as planned")
 
-    def lock_options(self, operation: dict[str, Any]) -> dict[str, Any]:
-        name = f"{SETTINGS['topic']}:{operation['resource']}"
-        return {"name": name, "ttl": SETTINGS["lease_s"], "wait": None}
+    def lock(self, sp: Any, operation: dict[str, Any]) -> Any:
+        name, options = f"{SETTINGS['topic']}:{operation['resource']}", {"ttl": SETTINGS["lease_s"], "wait": None}
+        return sp.semaphore(name, limit=1, **options) if "is_semaphore" in operation else sp.lock(name, **options)
 
     @contextmanager
     def reporting_lost_lock(self) -> Iterator[None]:

@@ -11,8 +11,6 @@ class Example(NamedTuple):
     """Some effects of the right ledger, with their hours. With a correction, all of them."""
     correction: str | None = None
     end: str = "done"
-    is_corrected_by_nodes: bool = False
-    """Then the correction also applies to the last release's workers."""
 
 
 _CHARGES = [
@@ -38,7 +36,7 @@ EXAMPLES = {
     ),
     "lock across a wait": Example(Program([lock("order", wait("paid"))], {"paid": 3}), {"paid got paid": 3}),
     "lock around a race": Example(
-        Program([lock("order", race("race", [wait("cancel")], [sleep("work", 2)], cancels=True))], {}),
+        Program([lock("order", race("race", [wait("cancel")], [sleep("work", 2)], cancels=True), is_shared=True)], {}),
         {"race won by 1": 2},
     ),
     "free lock after a child, beside a held lock": Example(
@@ -48,10 +46,13 @@ EXAMPLES = {
     ),
     "repeated sleep alone": Example(Program([sleep("tick", 1), sleep("tick", 1)], {}), {"after tick": 1}, end="failed"),
     "timeouts beside a wait": Example(
-        Program([_ESCALATION], {}),
-        {"first got nothing": 1, "second got nothing": 2, "race won by 1": 2},
-        correction="every timeout starts when its wait is stored",
-        is_corrected_by_nodes=True,
+        Program([_ESCALATION], {}), {"first got nothing": 1, "second got nothing": 2, "race won by 1": 2}
+    ),
+    "two steps under a lock": Example(
+        Program([lock("stock", step("read"), sleep("pause", 1))], {}),
+        {"read": 0},
+        correction="a second step under an exclusive lock is refused",
+        end="waiting",
     ),
     "late for two children": Example(
         Program([race("race", [child("slow", 4)], [child("fast", 2)])], {}, 10), {"race won by 1": 10}

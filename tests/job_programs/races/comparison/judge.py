@@ -11,9 +11,10 @@ from pathlib import Path
 from tests.harness.nodes.releases import LATEST, Release, node_command
 from tests.harness.support import ROOT, HttpNode, NodeProcess, RedisServer, running
 from tests.job_programs.races.comparison.examples import Example
-from tests.job_programs.races.comparison.ledger import Ledger, Worker, ledgers_of
+from tests.job_programs.races.comparison.ledger import Ledger, ledgers_of
 from tests.job_programs.races.oracle import Expected, expected_of
 from tests.job_programs.races.program import Program
+from tests.job_programs.single_runs import Worker
 from tests.typescript.package import bundle_client
 
 RELEASE = LATEST
@@ -55,9 +56,9 @@ def compare_example(example: Example, ledgers: dict[str, Ledger]) -> str:
     listed = Ledger([(hour, name) for name, hour in example.effects.items()], example.end)
     for setup, ledger in others.items():
         _require_single_effects(setup, ledger)
-        if example.correction is None or (setup == OLD_WORKER and not example.is_corrected_by_nodes):
+        if example.correction is None or setup == OLD_WORKER:
             _require_same(setup, ledger, released)
-        elif setup == CHECKOUT or example.is_corrected_by_nodes:
+        elif setup == CHECKOUT:
             _require_same(setup, ledger, listed)
         else:
             _require_mix_of(setup, ledger, released, listed)
@@ -70,8 +71,8 @@ def compare_example(example: Example, ledgers: dict[str, Ledger]) -> str:
 
 
 def compare_generated(expected: Expected, ledgers: dict[str, Ledger]) -> str:
-    """The ledgers must agree until the first hour that depends on timing, or on a timeout that began earlier."""
-    until = min(expected.ambiguous_from, expected.late_choice_from, expected.deferred_timeout_from)
+    """The ledgers must agree until the first hour that depends on timing."""
+    until = expected.ambiguous_from
     others = dict(ledgers)
     released = others.pop(RELEASED)
     for setup, ledger in others.items():
@@ -80,11 +81,7 @@ def compare_generated(expected: Expected, ledgers: dict[str, Ledger]) -> str:
         if not expected.has_concurrent_lock:
             _require_same_replays(setup, ledger)
         assert ledger.end in ("done", "waiting"), f"{setup}: {ledger}"
-    if until == math.inf:
-        return "same"
-    if until == expected.deferred_timeout_from:
-        return "same until a timeout"
-    return "same until a tie" if until == expected.ambiguous_from else "same until a late worker's choice"
+    return "same" if until == math.inf else "same until a tie"
 
 
 def _require_mix_of(setup: str, ledger: Ledger, released: Ledger, corrected: Ledger) -> None:

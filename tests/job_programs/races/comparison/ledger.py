@@ -1,20 +1,16 @@
 """Runs a program from event to event, one delivery at a time, and records its effects."""
 
-import json
 import math
-import os
-import select
-import subprocess
 import uuid
 from collections.abc import Generator, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import cycle
-from pathlib import Path
 from typing import Any
 
-from tests.harness.support import DEADLINE_S, ROOT, HttpNode, wait_until
+from tests.harness.support import HttpNode, wait_until
 from tests.job_programs.races.program import Program, signal_fields
 from tests.job_programs.races.trial import HOUR_MS
+from tests.job_programs.single_runs import Worker
 
 _RUNS_MAX = 200
 
@@ -30,37 +26,6 @@ class Ledger:
 
     def before(self, hour: float) -> list[tuple[int, str]]:
         return sorted(effect for effect in self.effects if effect[0] < hour)
-
-
-class Worker:
-    """A process of single_run.py or single_run.mjs. It starts at its first run, and again after it has exited."""
-
-    def __init__(self, command: Sequence[str], env: dict[str, str], log: Path) -> None:
-        self._command, self._env, self._log = command, os.environ | env, log
-        self._process: subprocess.Popen[bytes] | None = None
-
-    def run_once(self, **request: object) -> Any:
-        """Returns None if the process exits."""
-        if self._process is None:
-            with self._log.open("a") as log:
-                self._process = subprocess.Popen(
-                    self._command, cwd=ROOT, env=self._env, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log
-                )
-        assert self._process.stdin
-        assert self._process.stdout
-        os.write(self._process.stdin.fileno(), json.dumps(request).encode() + b"\n")
-        readable, _, _ = select.select([self._process.stdout], [], [], DEADLINE_S)
-        if readable and (line := self._process.stdout.readline()):
-            return json.loads(line)
-        self.close()
-        assert readable, "a run did not end"
-        return None
-
-    def close(self) -> None:
-        if self._process is not None:
-            self._process.kill()
-            self._process.communicate()
-            self._process = None
 
 
 class _Recording:

@@ -12,7 +12,7 @@ async function runOnce({ url, topic, effects }) {
   const outcomes = [];
   const callChild = (hours) => sp.tasks(`${topic}-children`).call("child", [hours]);
   const runId = randomUUID();
-  const withLock = (name, work) => sp.withLock(`${runId} ${name}`, { waitMs: 60_000 }, work);
+  const withLock = (name, work, shared) => sp.withLock(`${runId} ${name}`, { waitMs: 60_000, shared }, work);
   const report = (name) => outcomes.push(name);
   let worker;
   await new Promise((onStart) => {

@@ -4,10 +4,10 @@ import asyncio
 import json
 import sys
 import uuid
+from importlib import import_module
 from typing import Any
 
 from simpul import AsyncSimpul, current_job
-from simpul.steps.lifecycle import run
 
 from tests.job_programs.races.interpreter import HOUR_S, Interpreter
 
@@ -17,9 +17,9 @@ async def run_once(url: str, topic: str, effects: list[str]) -> dict[str, Any]:
     outcomes: list[str] = []
     run_id = uuid.uuid4().hex
 
-    def new_lock(name: str) -> Any:
+    def new_lock(name: str, is_shared: bool) -> Any:
         """Each run has its own locks, because this client may close before it has released one."""
-        return sp.lock(f"{run_id} {name}", wait=60)
+        return sp.lock(f"{run_id} {name}", wait=60, shared=is_shared)
 
     @sp.task(topic, name="program")
     async def program(body: list[dict[str, Any]]) -> None:
@@ -37,7 +37,15 @@ async def run_once(url: str, topic: str, effects: list[str]) -> dict[str, Any]:
     return {"effects": effects, "outcomes": outcomes}
 
 
+def lengthen_brief_waits() -> None:
+    """The module that defines the constant depends on the release."""
+    import_module("simpul.steps.running_job")
+    modules = [module for name, module in sys.modules.items() if name.startswith("simpul.steps.")]
+    (owner,) = (module for module in modules if "BRIEF_WAIT_S" in vars(module))
+    vars(owner)["BRIEF_WAIT_S"] = HOUR_S
+
+
 if __name__ == "__main__":
-    run.BRIEF_WAIT_S = HOUR_S
+    lengthen_brief_waits()
     for line in sys.stdin:
         print(json.dumps(asyncio.run(run_once(**json.loads(line)))), flush=True)

@@ -26,11 +26,6 @@ OLD, NEW = ledger(charge=1, remind=5), ledger(charge=1, ship=5)
 LEDGERS = {RELEASED: OLD, OLD_WORKER: OLD, CHECKOUT: NEW, ALTERNATING: NEW}
 CORRECTED = Example(Program([], {}), {"charge": 1, "ship": 5}, correction="the job ships")
 OTHER_REPLAY = [["packed"], ["paid", "packed"]]
-EXCUSES = {
-    "tie": Expected(ambiguous_from=5),
-    "late": Expected(late_choice_from=5),
-    "timeout": Expected(deferred_timeout_from=5),
-}
 
 PLANTED = {
     "missing effect": ledger(ship=5),
@@ -56,9 +51,9 @@ def test_difference_needs_a_correction_and_a_new_worker() -> None:
         compare_example(CORRECTED, LEDGERS | {OLD_WORKER: NEW})
 
 
-@pytest.mark.parametrize("excuse", EXCUSES.values(), ids=EXCUSES)
 @pytest.mark.parametrize("planted", [*PLANTED.values(), replace(NEW, runs=OTHER_REPLAY)], ids=[*PLANTED, "replay"])
-def test_timing_excuses_only_other_effects_from_its_hour_on(excuse: Expected, planted: Ledger) -> None:
+def test_tie_excuses_only_other_effects_from_its_hour_on(planted: Ledger) -> None:
+    excuse = Expected(ambiguous_from=5)
     with pytest.raises(AssertionError, match=CHECKOUT):
         compare_generated(Expected(), LEDGERS)
     compare_generated(excuse, LEDGERS)
