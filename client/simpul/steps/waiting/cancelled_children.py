@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import math
 import threading
+from collections import Counter
 from collections.abc import Callable
 from functools import partial
 
@@ -35,6 +36,8 @@ class CancelledChildren:
         self._open_calls = open_calls
         self._in_progress: dict[Activity, int] = {}
         """The async calls of children, each with the count of its task's cancellations when it began."""
+        self._counts = Counter[str]()
+        """How many of those have each given name."""
         self._cancelled: dict[str, Activity] = {}
         """The cancelled calls that the job has not made again."""
         self._stopping: set[str] = set()
@@ -55,6 +58,7 @@ class CancelledChildren:
     def on_start(self, step: Activity) -> None:
         if step.task is not None:
             self._in_progress[step] = step.task.cancelling()
+            self._counts[step.given_name] += 1
 
     def on_cancelled(self, step: Activity) -> None:
         """Nodes stop the children of a job that ends, so only a cancellation by the running job counts."""
@@ -62,8 +66,9 @@ class CancelledChildren:
             self._cancelled[step.name] = step
 
     def on_end(self, step: Activity) -> None:
-        self._in_progress.pop(step, None)
-        self._run.waiters.notify()
+        if self._in_progress.pop(step, None) is not None:
+            self._counts[step.given_name] -= 1
+            self._run.waiters.notify()
 
     def await_repeated_cancellation(self, step: Activity) -> Flow[None]:
         """A call that an earlier run has cancelled must not return before this run cancels it, too.
@@ -85,7 +90,7 @@ class CancelledChildren:
         if call.kind == "cleanup" or not (self._in_progress or self._cancelled or self._stopping):
             return
         is_new = not self._journal.was_begun(call.name) and call.name not in self._journal.open_steps
-        if call.task is not None:
+        if call.task is not None and (is_new or self._counts[call.given_name] > 1):
             yield from self._await_cancellations(call, is_new=is_new)
         if call.kind == CHILDREN:
             self._cancelled.pop(call.name, None)
