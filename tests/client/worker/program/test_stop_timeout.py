@@ -44,7 +44,7 @@ if KIND == "blocking":
     def saga(steps):
         current_job().on_failure("refund", refund.call())
         try:
-            with sp.lock(f"{TOPIC}-{DEPLOY}", ttl=600):
+            with sp.lock(f"{TOPIC}-{DEPLOY}", ttl=600, shared=True):
                 for number in range(steps):
                     current_job().step(f"charge {number}", charge, number)
         except Exception:
@@ -58,7 +58,7 @@ else:
     async def saga(steps):
         await current_job().aon_failure("refund", refund.call())
         try:
-            async with sp.lock(f"{TOPIC}-{DEPLOY}", ttl=600):
+            async with sp.lock(f"{TOPIC}-{DEPLOY}", ttl=600, shared=True):
                 for number in range(steps):
                     await current_job().astep(f"charge {number}", charge_async, number)
         except Exception:

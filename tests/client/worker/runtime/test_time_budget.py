@@ -142,7 +142,7 @@ def test_job_is_not_requeued_inside_a_step_or_under_a_lock(sp, topic, end_budget
     def order():
         step("first")
         current_job().step("outer", lambda: (end_budget(), step("inner 1"), step("inner 2")))
-        with sp.lock(topic, ttl=LEASE):
+        with sp.lock(topic, ttl=LEASE, shared=True):
             step("locked 1")
             step("locked 2")
         step("later")

@@ -69,7 +69,13 @@ def test_values_belong_to_the_innermost_step_and_a_replayed_step_emits_nothing(s
     sp.drain()
     job.signal("go")
     sp.drain()
-    steps = [begin("outer"), value("outer", "a"), begin("inner"), value("inner", {"b": [1]}), value("outer", "c")]
+    steps = [
+        begin("outer"),
+        value("outer", "a"),
+        begin("outer > inner"),
+        value("outer > inner", {"b": [1]}),
+        value("outer", "c"),
+    ]
     assert items_of(job) == [*steps, *[begin(None), value(None, "d")] * 2, begin("silent")]
     assert items_of(job, list(job.stream())[-2].id) == [begin("silent")]
 
