@@ -29,7 +29,9 @@ export class CalledNames {
   /** `name` may be the hash that stands for a long name. */
   has(name: string): boolean {
     if (this.byLastPart.get(lastPartOf(name))?.has(name)) return true;
-    return HASH.test(name) && [...this.byLastPart.values()].some((names) => [...names.keys()].map(sha256).includes(name));
+    return (
+      HASH.test(name) && [...this.byLastPart.values()].some((names) => [...names.keys()].map(sha256).includes(name))
+    );
   }
 
   get lastParts(): Iterable<string> {

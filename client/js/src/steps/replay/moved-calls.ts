@@ -67,7 +67,7 @@ export class MovedCalls {
   /** For a step whose function has ended. A name that the job uses in several places is never taken over. */
   doubtAbout(step: Scope): Doubt | undefined {
     const doubt = this.places.doubtAbout(step);
-    return doubt && this.namesEndingIn(lastPartOf(step.name.toWellFormed())).size === 1 ? doubt : undefined;
+    return doubt && this.namesakeOf(step.name.toWellFormed()) === undefined ? doubt : undefined;
   }
 
   private knownName(call: Scope): string | undefined {
@@ -162,7 +162,7 @@ export class MovedCalls {
   /** Without its step, a call whose name the job uses in several places could get the outcome of any of them. */
   private refuseSharedName(call: Scope): void {
     const name = call.name.toWellFormed();
-    const other = [...this.namesEndingIn(lastPartOf(name))].find((other) => other !== name && other.endsWith(name));
+    const other = this.namesakeOf(name, (other) => other.endsWith(name));
     if (other === undefined) return;
     const problem = `The call "${name}" has lost its async context, and the job also has "${other}"`;
     throw refusal(new Error(`${problem}. ${BIND_ADVICE}.`));
@@ -186,19 +186,24 @@ export class MovedCalls {
 
   /** Whether the job has a third call with the same last part. */
   private hasNamesakes(earlier: EarlierCall, call: Scope): boolean {
-    const name = call.name.toWellFormed();
-    return [...this.namesEndingIn(lastPartOf(name))].some((other) => other !== name && other !== earlier.name);
+    return this.namesakeOf(call.name.toWellFormed(), (other) => other !== earlier.name) !== undefined;
   }
 
   private repeatsOtherNames(call: Scope): boolean {
     const lastParts = new Set([...this.byLastPart().keys(), ...this.called.lastParts]);
     lastParts.delete(lastPartOf(call.name.toWellFormed()));
-    return [...lastParts].some((lastPart) => this.namesEndingIn(lastPart).size > 1);
+    return [...lastParts].some((lastPart) => new Set(this.namesEndingIn(lastPart)).size > 1);
   }
 
-  private namesEndingIn(lastPart: string): Set<string> {
-    const earlier = this.byLastPart().get(lastPart) ?? [];
-    return new Set([...earlier.map(({ name }) => name), ...this.called.endingIn(lastPart)]);
+  /** The first other call of any run whose name has the same last part. A helper in a loop may have hundreds. */
+  private namesakeOf(name: string, counts: (other: string) => boolean = () => true): string | undefined {
+    for (const other of this.namesEndingIn(lastPartOf(name))) if (other !== name && counts(other)) return other;
+    return undefined;
+  }
+
+  private *namesEndingIn(lastPart: string): Iterable<string> {
+    for (const { name } of this.byLastPart().get(lastPart) ?? []) yield name;
+    yield* this.called.endingIn(lastPart);
   }
 
   private candidates(call: Scope): EarlierCall[] {
