@@ -15,7 +15,7 @@ export class BackPressure {
   /** The handler of a retried step expects its final failure, so it must not get the refusal of a topic either. */
   onStepFailed(name: string, error: unknown, isRetried: boolean): void {
     for (const cause of causesOf(error)) {
-      if (isStoreFull(cause) || (isRetried && this.isClosedTopic(cause))) this.ofSteps.set(cause as object, name);
+      if (isStoreFull(cause) || (isRetried && this.isClosedTopic(cause))) this.ofSteps.set(cause, name);
     }
   }
 
