@@ -1,4 +1,4 @@
-"""The outbox on PostgreSQL: the delay from a commit to the start of its job, and the cost of a relay.
+"""The outbox on PostgreSQL: the time of a transaction, the delay until its job starts, and the cost of a relay.
 
 That cost is the time in which a starting worker checks a backlog of delayed jobs, and a tenth of that backlog. The jobs
 of the rows are already in the cluster. The delay has one job at a time, at random moments between a relay's polls.
@@ -30,6 +30,15 @@ def run(stage: Stage, program: str, library: str, *arguments: object) -> list[fl
     if process.returncode:
         raise BenchError(f"the worker with {library} ended with {process.returncode}")
     return [float(line) for line in output.split()]
+
+
+def writes(stage: Stage, libraries: list[str]) -> str:
+    url, port = stage.node(stage.redis()).url, stage.enter_context(postgres_server())
+    lines = []
+    for library in libraries:
+        enqueue_ms, signal_ms = run(stage, "outbox_writes", library, url, port, stage.size(200, 5))
+        lines.append([library, figure([enqueue_ms]), figure([signal_ms]), f"{signal_ms / enqueue_ms:.2f}"])
+    return table(["a transaction with one call", "enqueue, median ms", "signal, median ms", "ratio"], lines)
 
 
 def delays(stage: Stage, libraries: list[str]) -> str:
@@ -72,3 +81,4 @@ def measure(stage: Stage) -> Iterator[str]:
         libraries.append("TypeScript")
     yield delays(stage, libraries)
     yield backlogs(stage, [*libraries, "Django"])
+    yield writes(stage, [*libraries, "SQLAlchemy, async", "Django"])
