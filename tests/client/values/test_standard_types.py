@@ -190,6 +190,28 @@ def test_text_for_bytes_is_refused_instead_of_decoded_as_base64(kind: Any, value
     assert pack(value, kind, "the value", "plain").change
 
 
+@pytest.mark.parametrize(
+    ("kind", "value", "corrected"),
+    [
+        (bytes, "name", str),
+        pytest.param(bytes, "name" * 200, str, id="long"),
+        (dict[str, list[bytearray]], {"a": ["name"]}, dict[str, list[str]]),
+        (list[bytes], [b"a", "name"], tuple[bytes, str]),
+        (tuple[bytes, Any], ["name", b"a"], tuple[str, Any]),
+    ],
+)
+def test_text_for_bytes_waits_for_an_annotation_if_it_was_sent_by_name(kind: Any, value: Any, corrected: Any) -> None:
+    with pytest.raises(ValueChanged, match="the argument value would be read as Base64"):
+        by_name(value, kind)
+    assert by_name(value, corrected) in (value, tuple(value))
+
+
+def test_bytes_by_name_and_base64_of_other_languages_are_read_as_bytes() -> None:
+    assert by_name([b"name", bytearray(b"name"), b"", ""], list[bytes]) == [b"name", b"name", b"", b""]
+    assert by_name([{"content": "YQ=="}, None], tuple[File, bytes | None]) == (File(b"a"), None)
+    assert received(TaskCall("show", ["YQ=="]), bytes) == b"a"
+
+
 def test_json_of_a_record_with_bytes_is_still_converted() -> None:
     kind = tuple[File, bytes | None]
     assert received(task_of(kind).call([[{"content": "YQ=="}, None]], {}), kind) == (File(b"a"), None)

@@ -15,6 +15,7 @@ from simpul.common.payload.notes import Notes, encode_notes
 from simpul.common.payload.parts import PLAIN_COLLECTIONS, SCALARS, shape_of_class
 from simpul.common.payload.scan import NonTextKeys, parts_by_class
 from simpul.common.payload.standard_types import SETS, is_text_form
+from simpul.common.payload.values import count_bytes
 
 _INT = Notes(standard="int")
 
@@ -25,6 +26,8 @@ class Description(NamedTuple):
     """A record counts as a dictionary, because the reader may lack its class."""
     names_all_types: bool
     """Whether the notes restore the value without any annotation."""
+    bytes_count: int = 0
+    """See `count_bytes`."""
 
 
 def describe(value: Any) -> Description:
@@ -43,7 +46,7 @@ def describe(value: Any) -> Description:
     names_all_types = is_restorable and not has_only_json_values
     walk = _StandardTypesWalk() if names_all_types else _ClasslessWalk()
     (notes,) = walk.notes(Column.of(value))
-    return Description(encode_notes(notes), has_only_json_values, names_all_types)
+    return Description(encode_notes(notes), has_only_json_values, names_all_types, count_bytes(groups))
 
 
 def _is_json_scalar(value: Any) -> bool:

@@ -16,6 +16,7 @@ TIMES: frozenset[type] = frozenset({date, datetime, time, timedelta})
 TEXT_FORMS: frozenset[type] = TIMES | {Decimal, UUID, bytes}
 """JSON has these as strings."""
 SETS: frozenset[type] = frozenset({set, frozenset})
+BYTES: frozenset[type] = frozenset({bytes, bytearray, memoryview})
 RESTORED_NAMES = frozenset(kind.__name__ for kind in TEXT_FORMS | SETS | {int})
 """A part that the reader's annotation leaves open gets one of these types back. Only a key loses the type `int`."""
 _BY_NAME = {kind.__name__: kind for kind in TEXT_FORMS | SETS | SCALARS | {list, tuple, dict}}
