@@ -10,9 +10,7 @@ import operator
 from collections.abc import Callable
 from contextlib import suppress
 from copy import deepcopy
-from decimal import Decimal
 from typing import Any, Protocol
-from uuid import UUID
 
 import msgspec
 
@@ -21,8 +19,7 @@ from simpul.common.payload.parts import shape_of
 from simpul.common.payload.standard_types import SETS
 from simpul.common.payload.values import Packed, is_plain_json, is_plain_with_tuples
 
-_HASHED_ALIKE = frozenset({int, float, bool, Decimal, UUID})
-"""A set of these has the same order in every process."""
+_NUMBERS = frozenset({int, float, bool})
 
 
 class Call(Protocol):
@@ -86,6 +83,8 @@ def with_sorted_sets(value: Any) -> Any:
         return {key: with_sorted_sets(item) for key, item in value.items()}
     if kind in (list, tuple):
         return list(map(with_sorted_sets, value))
-    if kind in SETS and not _HASHED_ALIKE.issuperset(map(type, value)):
+    if kind in SETS:
+        if _NUMBERS.issuperset(map(type, value)):
+            return sorted(value)
         return sorted(map(with_sorted_sets, value), key=to_json)
     return value

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from decimal import Decimal
 from typing import Any
+from uuid import UUID
 from zoneinfo import ZoneInfo
 
 import pytest
@@ -15,7 +16,7 @@ from pydantic import BaseModel
 from simpul import Reject, TaskCall, current_job
 from simpul.common.payload.values import json_of, notes_of
 from simpul.sqlalchemy import Outbox
-from simpul.tasks.functions import TaskFunction, _decode_call
+from simpul.tasks.functions import TaskFunction, _decode_call, call_by_name
 from simpul.testing import SimpulFixture
 from sqlalchemy import MetaData, StaticPool, create_engine
 from sqlalchemy.orm import Session
@@ -183,3 +184,10 @@ def test_sets_in_a_call_have_the_same_order_in_every_process() -> None:
     names = [f"name{number:02}" for number in range(30)]
     call = task_of(dict[str, set[str]]).call([{"names": set(names)}], {})
     assert json.loads(json_of(call))["args"] == [{"names": names}]
+
+
+@pytest.mark.parametrize("kind", [int, Decimal, lambda number: UUID(int=number)], ids=["int", "Decimal", "UUID"])
+def test_equal_sets_have_the_same_json_in_whatever_order_they_were_filled(kind: Any) -> None:
+    first, second = kind(0), kind(8)  # their hashes collide in a small set
+    calls = [call_by_name("store", [members], {}) for members in ({first, second}, {second, first})]
+    assert json_of(calls[0]) == json_of(calls[1])
