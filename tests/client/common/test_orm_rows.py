@@ -136,6 +136,29 @@ def test_unset_fields_of_a_row_stay_unset_so_that_an_update_clears_nothing(kind,
     assert copy.model_dump(exclude_unset=True) == {"id": 1, "price": PRICE}
 
 
+def copy_in_job(row: Any) -> Any:
+    packed = pack(row, type(row), "row", "job")
+    return unpack(packed.json, type(row), packed.notes, "row")
+
+
+def test_saved_row_has_all_columns_set_and_an_edited_one_only_the_edited(session) -> None:
+    product = session.get(Product, 1)
+    assert copy_in_job(product).model_dump(exclude_unset=True) == product.model_dump()
+    product.price = PRICE * 2
+    assert copy_in_job(product).model_dump(exclude_unset=True) == {"price": PRICE * 2}
+
+
+class Parcel(SQLModel, table=True):
+    id: int | None = Field(default=None, primary_key=True)
+    _weight: int | None = None
+
+
+def test_private_number_of_a_row_travels() -> None:
+    parcel = Parcel(id=1)
+    parcel._weight = 7
+    assert copy_in_job(parcel)._weight == 7
+
+
 @SHAPES
 def test_cache_hit_of_a_row_equals_the_miss(sp, name, session, caplog, *, kind, wrap, unwrap) -> None:
     product = cached_as(sp, name(), kind, lambda: wrap(session.get(Product, 1)))

@@ -12,10 +12,11 @@ from zoneinfo import ZoneInfo
 
 import attrs
 import msgspec
+import pydantic
 import pytest
-from pydantic import AfterValidator, BaseModel, create_model
+from pydantic import AfterValidator, BaseModel, Field, create_model
 from simpul.common.payload.value_changed import ValueChanged
-from simpul.common.payload.values import Rule, pack, unpack
+from simpul.common.payload.values import Rule, pack, unpack, unpack_result
 
 pytestmark = pytest.mark.filterwarnings("ignore:Pydantic serializer warnings")
 
@@ -88,6 +89,49 @@ class Selection:
     ids: Iterable[int]
 
 
+@attrs.define
+class Account:
+    _owner: str | None = None
+
+
+@pydantic.dataclasses.dataclass
+class Import:
+    errors: list[str] | None = field(init=False, default=None)
+
+
+@dataclass
+class Draft:
+    note: str | None = None
+
+    def __post_init__(self) -> None:
+        self.note = None
+
+
+@dataclass
+class Upload:
+    content: bytes = "name"
+
+
+@dataclass
+class Login:
+    reply: Annotated[str | None, Field(exclude=True)] = field(init=False, default=None)
+
+
+@dataclass
+class Receipt:
+    number: int = field(init=False)
+    """Pydantic writes such a field only if it has a default."""
+    label: str = field(init=False, default="")
+
+    def __post_init__(self) -> None:
+        self.number, self.label = next(numbers), str(uuid4())
+
+
+def with_field(record: Any, name: str, value: Any) -> Any:
+    setattr(record, name, value)
+    return record
+
+
 def round_trip(value: Any, kind: Any, rule: Rule) -> Any:
     packed = pack(value, kind, "value", rule)
     assert packed.change is None
@@ -123,14 +167,23 @@ def test_default_that_would_get_another_value_is_refused(annotation: Any, defaul
     assert_refused(model(), model, rule)
 
 
-@pytest.mark.parametrize("kind", [Invoice, CorrectedInvoice])
+@pytest.mark.parametrize(
+    "record",
+    [Account("ada"), with_field(Import(), "errors", ["late"]), with_field(Draft(), "note", "urgent"), Upload()],
+    ids=lambda record: type(record).__name__,
+)
+def test_field_that_would_be_reset_to_its_default_or_read_as_base64_is_refused(record: Any) -> None:
+    assert_refused(record, type(record), "job")
+
+
+@pytest.mark.parametrize("kind", [Invoice, DataInvoice, CorrectedInvoice])
 def test_result_whose_defaults_0_19_0_has_noted_as_changes_is_read(kind: Any) -> None:
     notes = (
         b'{"unset":["folder","tags","vat"],'
         b'"fields":[["vat",{"type":"float"}],["folder",{"type":"str"}],["tags",{"type":"list"}]]}'
     )
     copy = unpack(b'{"vat":0.19,"folder":"reports","tags":[]}', kind, notes, "value")
-    assert dict(copy) == dict(CorrectedInvoice())
+    assert vars(copy) == vars(CorrectedInvoice())
 
 
 @pytest.mark.parametrize("rule", ["job", "exact"])
@@ -143,6 +196,25 @@ def test_computed_field_with_a_private_name_is_not_copied_into_the_notes() -> No
     connection = Connection()
     assert connection._token.encode() not in bytes(pack(connection, Connection, "value").notes)
     assert_refused(connection, Connection, "job")
+
+
+def test_computed_field_that_a_model_excludes_is_not_copied_into_the_notes() -> None:
+    model = create_model("Visit", login=(Login, ...))
+    visit = model(login=with_field(Login(), "reply", "hunter2"))
+    assert b"hunter2" not in bytes(pack(visit, model, "value").notes)
+    assert_refused(visit, model, "job")
+
+
+def test_computed_field_inside_a_model_keeps_its_value() -> None:
+    model = create_model("Counter", receipts=(list[Receipt], ...))
+    counter = model(receipts=[Receipt(), Receipt()])
+    assert round_trip(counter, model, "job") == counter
+
+
+@pytest.mark.parametrize("name", ["_otp", "_cvv", "_pin_code", "_card_pin", "_ssn", "_passcode"])
+def test_private_number_whose_name_suggests_a_secret_is_not_copied_into_the_notes(name: str) -> None:
+    model = type("Check", (BaseModel,), {name: None, "__module__": __name__})
+    assert b"424242" not in bytes(pack(with_field(model(), name, 424242), model, "value").notes)
 
 
 def test_field_that_is_not_compared_must_not_change_either() -> None:
@@ -167,3 +239,9 @@ def test_members_of_a_set_for_an_iterable_are_still_checked_and_restored() -> No
     assert repr(sorted(round_trip(times, Iterable[datetime], "job"))) == repr(sorted(times))
     assert pack({Decimal(1)}, Iterable[Any], "value", "job").change
     assert_refused({1}, list[int], "job")
+
+
+def test_result_whose_set_for_an_iterable_0_19_0_has_noted_as_a_change_is_read() -> None:
+    assert unpack_result(b"[0,3]", Iterable[int], b'{"type":"set"}', "the result") == [0, 3]
+    with pytest.raises(ValueChanged):
+        unpack_result(b"[0,3]", list[int], b'{"type":"set"}', "the result")

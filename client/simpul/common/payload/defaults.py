@@ -17,6 +17,7 @@ from simpul.common.payload import _pydantic_decoder, decode, to_json
 from simpul.common.payload.declared_types import field_type
 from simpul.common.payload.parts import PLAIN_COLLECTIONS, is_equal, is_model, shape_of_class
 from simpul.common.payload.scan import parts_by_class
+from simpul.common.payload.standard_types import BYTES
 
 _UNKNOWN: Any = object()
 _PURE_FACTORIES = (list, tuple, dict, set, frozenset, str, int, float)
@@ -42,8 +43,7 @@ def is_converted_default(record: Any, name: str, value: Any, copy: Any) -> bool:
     else:
         default = _default_of(kind, name)
         is_default = type(value) is type(default) and is_equal(value, default)
-    is_plain = is_default and all(part in PLAIN_COLLECTIONS for part, _ in parts_by_class(value))
-    return is_plain and is_equal(_converted(kind, name, value), copy)
+    return is_default and _is_plain(value) and is_equal(_converted(kind, name, value), copy)
 
 
 def equals_default(kind: Any, name: str, copy: Any) -> bool:
@@ -52,14 +52,28 @@ def equals_default(kind: Any, name: str, copy: Any) -> bool:
     return default is not _UNKNOWN and is_equal(_converted(kind, name, default), copy)
 
 
+def may_be_reset(kind: Any, name: str, copy: Any) -> bool:
+    """Whether a field may have its default because it was not read, and not because its type has converted the JSON.
+
+    Only Pydantic models record which fields had their defaults, so this is for other records.
+    """
+    return name.startswith("_") or is_computed(kind, name) or _is_plain(copy)
+
+
+def _is_plain(value: Any) -> bool:
+    return all(part in PLAIN_COLLECTIONS for part, _ in parts_by_class(value))
+
+
 def _converted(kind: Any, name: str, default: Any) -> Any:
     """What the field's type makes of a default, without validators."""
     try:
         converted = _decoder_of_field(kind, name)(to_json(default))
     except Exception:  # an annotation of the program may raise anything
         return _UNKNOWN
-    has_records = any(shape_of_class(part) == "record" for part, _ in parts_by_class(converted))
-    return _UNKNOWN if default and has_records else converted  # a record has run its own validators
+    classes = {part for part, _ in parts_by_class(converted)}
+    has_run_validators = "record" in map(shape_of_class, classes)
+    has_read_base64 = not is_model(kind) and not classes.isdisjoint(BYTES)
+    return _UNKNOWN if default and (has_run_validators or has_read_base64) else converted
 
 
 @lru_cache(maxsize=1024)

@@ -13,7 +13,7 @@ from simpul.common.payload.notes import Notes
 from simpul.common.payload.parts import is_equal
 from simpul.common.payload.standard_types import TIMES, as_standard
 from simpul.common.payload.zones import has_changing_offset, in_zone, zone_name_of, zone_named
-from simpul.common.secret_names import suggests_secret
+from simpul.common.secret_names import suggests_secret_number
 
 _MISSING: Any = object()
 _NEVER_TEXT = TIMES | {type(None), bool, int, float, Decimal}
@@ -38,7 +38,7 @@ def notes_with_value(value: Any) -> Notes | None:
 
 def notes_with_private_value(name: str, value: Any) -> Notes | None:
     """Only numbers and times travel. Any text may be a secret, which the program has kept out of the JSON."""
-    return notes_with_value(value) if type(value) in _NEVER_TEXT and not suggests_secret(name) else None
+    return notes_with_value(value) if type(value) in _NEVER_TEXT and not suggests_secret_number(name) else None
 
 
 @lru_cache(maxsize=1024)

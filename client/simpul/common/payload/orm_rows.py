@@ -58,6 +58,12 @@ def _is_plain(annotation: Any) -> bool:
     return origin is Literal or isinstance(annotation, EnumMeta) or annotation in tuple(_SCALARS)
 
 
+def is_saved(row: Any) -> bool:
+    """Whether the row is as the database has it, as after a query or a refresh."""
+    state = row._sa_instance_state
+    return bool(state.has_identity and not state.modified)
+
+
 def unloaded_columns(row: Any) -> list[str]:
     """The expired or deferred columns that cannot be encoded. Other values than rows have none."""
     state = getattr(row, "__dict__", {}).get("_sa_instance_state")

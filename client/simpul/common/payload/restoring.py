@@ -15,8 +15,16 @@ from typing import Any
 import msgspec
 
 from simpul.common.payload.columns import Items, by_group, has_one_class, pick
-from simpul.common.payload.declared_types import Declared, has_open_part, is_open, item_types, key_types, varies_by_item
-from simpul.common.payload.defaults import equals_default
+from simpul.common.payload.declared_types import (
+    Declared,
+    has_open_part,
+    is_open,
+    item_types,
+    key_types,
+    promises_only_items,
+    varies_by_item,
+)
+from simpul.common.payload.defaults import equals_default, may_be_reset
 from simpul.common.payload.digests import digest_of, selector_of
 from simpul.common.payload.hidden_state import PrivateAttributes
 from simpul.common.payload.notes import ItemNotes, Notes, StoredNotes
@@ -61,6 +69,8 @@ def _restored(copies: list[Any], notes: Notes | None, path_of: PathOf, declared:
     if not has_one_class(copies):
         return _in_groups(map(type, copies), copies, notes, path_of, declared)
     copies = _with_standard_type(copies, notes, path_of, declared)
+    if notes.type == "set" and type(copies[0]) is list and promises_only_items(declared):
+        notes = msgspec.structs.replace(notes, type=None)
     _require_unchanged(copies, notes, path_of)
     shape = shape_of(copies[0])
     if shape == "record":
@@ -98,7 +108,7 @@ def _with_standard_type(copies: list[Any], notes: Notes, path_of: PathOf, declar
 
 
 def _require_unchanged(copies: list[Any], notes: Notes, path_of: PathOf) -> None:
-    if notes.lost:
+    if notes.lost and notes.json is None:
         raise ValueChanged(
             f"{path_of(0)} was not stored as it was, as happens with a secret, a serializer that rounds, or a time "
             "zone without a name. Deploy a type without that part, or correct the type and compute the value again"
@@ -144,15 +154,17 @@ def _are_defaults(kind: Any, name: str, copies: list[Any], of_record: Notes, not
     """Whether the writer has noted the class of a default that lacked its field's type, and the copies are right."""
     of_item = notes.items.usual if notes.items else None
     was_plain = notes.type in _JSON_CLASS_NAMES or (not notes.type and of_item and of_item.type in _JSON_CLASS_NAMES)
-    if not was_plain or notes.json or (is_model(kind) and name not in of_record.unset):
+    if not was_plain or notes.json:
         return False
-    return all(equals_default(kind, name, copy) for copy in copies)
+    was_default = name in of_record.unset if is_model(kind) else not may_be_reset(kind, name, copies[0])
+    return was_default and all(equals_default(kind, name, copy) for copy in copies)
 
 
 def _restore_rows(rows: list[Any], notes: Notes, path_of: PathOf) -> None:
     for index, row in enumerate(rows):
         if row._sa_instance_state.transient:  # otherwise a validator has looked up the row in the database
             row.model_fields_set.difference_update(notes.unset)
+            _restore_private([row], notes, _of_rows(path_of, [index]))
             if notes.absent:
                 leave_unloaded(row, notes.absent, partial(_raise_absent, path_of(index)))
 
@@ -174,15 +186,19 @@ def _restore_models(models: list[Any], notes: Notes, path_of: PathOf) -> None:
     for name in kind.model_fields.keys() & notes.absent:
         for model in models:
             vars(model).pop(name, None)
-    stored = {name: of_value for name, of_value in notes.private if name in kind.__private_attributes__}
-    for name, of_value in stored.items():
-        values = _restored([None] * len(models), of_value, partial(_path_of_field, path_of, name))
-        for model, value in zip(models, values, strict=True):
-            model.__pydantic_private__[name] = value
-    if absent := frozenset((kind.__private_attributes__.keys() & notes.absent) - stored.keys()):
+    _restore_private(models, notes, path_of)
+    if absent := frozenset((kind.__private_attributes__.keys() & notes.absent) - dict(notes.private).keys()):
         for model in models:
             attributes = PrivateAttributes(kind.__name__, model.__pydantic_private__, absent)
             object.__setattr__(model, "__pydantic_private__", attributes)
+
+
+def _restore_private(models: list[Any], notes: Notes, path_of: PathOf) -> None:
+    for name, of_value in notes.private:
+        if name in models[0].__private_attributes__:
+            values = _restored([None] * len(models), of_value, partial(_path_of_field, path_of, name))
+            for model, value in zip(models, values, strict=True):
+                model.__pydantic_private__[name] = value
 
 
 # -- collections
