@@ -20,9 +20,11 @@ NEW_SCRIPTS: set[str] = set()
 """Scripts that the last release lacks. List one only if no request of that release needs it."""
 NEW_ARGUMENTS: set[tuple[str, str]] = {
     ("queue.collect_children", "skips_running"),
+    ("queue.step", "cleanups"),
     ("queue.step", "pivot"),
     ("queue.step", "sent"),
     ("queue.steps", "scoped"),
+    ("queue.stop_children", "times_wait"),
 }
 """Arguments that the last release lacks, with their scripts. List one only if it is empty in all its requests."""
 REMOVED_ARGUMENTS: set[tuple[str, str]] = {("queue.stop_awaiting_cleanup", "not_before_ms")}

@@ -8,6 +8,7 @@
 --   opened_at    when the batch was opened, which distinguishes it from an earlier batch of the same children
 --   has_ended    set from the end of the last pending child until the parent has been woken
 --   reported     the last warning about a long wait: the unsettled `child`, the `id` of the job that it named, and its time `at_ms`
+--   running      the cancelled child that a running parent waits for: its `id`, `since_ms`, and whether that wait `is_reported`
 --   released     how many children have been released
 --
 -- A child has the longest possible keep_ms, so that the parent can read its result. When the parent no longer needs it, the child

@@ -15,10 +15,12 @@
 --   supersedes?: 1 = a new run follows, so also mark their cleanups as superseded
 --   awaits_missing?: 1 = a missing child has not settled, because it may still be imported
 --   never_waits?: 1 = the parent's saga_wait is never, so a child need not settle
+--   times_wait?: 1 = measure how long the parent has waited for a child that keeps running
 -- Replies:
---   OK stopped settled has_dead awaited_id:text awaited_topic:text: stopped counts the children that the call has handled, and
---     settled those before the first unsettled one. has_dead = 1 if a settled child or one of its descendants is a dead letter.
---     awaited_id is the job that the unsettled child waits for, or that child itself. awaited_topic is empty for this topic
+--   OK stopped settled has_dead awaited_id:text awaited_topic:text wait?:text: stopped counts the children that the call has
+--     handled, and settled those before the first unsettled one. has_dead = 1 if a settled child or one of its descendants is a
+--     dead letter. awaited_id is the job that the unsettled child waits for, or that child itself. awaited_topic is empty for
+--     this topic. With times_wait, wait is recent for the first minute, then overdue once, and otherwise empty
 -- Complexity: O(n log m) with n children, at most 200, within the read budget, and m messages of the topic
 -- Retry: always safe
 
@@ -54,7 +56,7 @@ local is_unawaited = parent_id and WindDown.is_unawaited(parent_id)
 local may_be_shared = is_unawaited and (undoes or Children.read(queue, stem, 0).check)
 if may_be_shared and Children.are_shared(queue, stem, parent_queue) then
   local skipped = count - ARGV.offset
-  return { OK, skipped, skipped, 0, "", "" }
+  return { OK, skipped, skipped, 0, "", "", "" }
 end
 local never_waits = is_unawaited or ARGV.never_waits == "1"
 
@@ -66,6 +68,23 @@ local function await_wind_down(id)
     wind_down.waiter = ARGV.parent
     WindDown.save(queue, id, wind_down)
   end
+end
+
+-- Returns the reply's `wait`. A wait for a child that has ended is reported by queue.check_child_wait instead.
+local function time_wait_for(id)
+  if Children.state_of_child(queue, id) ~= "unfinished" then
+    return ""
+  end
+  local batch, wait = Children.read(queue, stem, count), "recent"
+  if not batch.running or batch.running.id ~= id then
+    batch.running = { id = id, since_ms = queue.now_ms }
+  elseif batch.running.is_reported then
+    return ""
+  elseif queue.now_ms - batch.running.since_ms >= Limits.long_wait_ms then
+    batch.running.is_reported, wait = true, "overdue"
+  end
+  Children.save(queue, batch, stem, ARGV.topic_name, ARGV.parent)
+  return wait
 end
 
 Memory.ignore_maxmemory(queue.messages)
@@ -97,4 +116,5 @@ if unsettled_id then
   await_wind_down(unsettled_id)
   awaited_id, awaited_topic = WindDown.awaited_job(queue, unsettled_id)
 end
-return { OK, stopped, settled, has_dead and 1 or 0, awaited_id or unsettled_id or "", awaited_topic or "" }
+local wait = unsettled_id and ARGV.times_wait == "1" and time_wait_for(unsettled_id) or ""
+return { OK, stopped, settled, has_dead and 1 or 0, awaited_id or unsettled_id or "", awaited_topic or "", wait }

@@ -53,6 +53,24 @@ async def test_cancel_waits_for_a_running_descendant_and_its_cleanup(job: Parent
     assert failed_states(await cancel(job, 1)) == {0: "cancelled"}
 
 
+@pytest.mark.parametrize("age_ms", [0, 50 * MINUTE_MS])
+async def test_long_wait_for_a_cancelled_child_that_keeps_running_is_reported_once(
+    job: Parent, age_ms: int, caplog: pytest.LogCaptureFixture
+) -> None:
+    await job.start()
+    stem = (await job.children(250))["step"]["children"]["stem"]
+    await job.take("c")
+    await job.advance(age_ms)
+    await cancel_and_suspend(job, 250)
+    assert caplog.messages == []
+    assert await job.resumes(MINUTE_MS)
+    for _ in range(2):
+        await cancel(job, 250)
+        (warning,) = caplog.messages
+        assert f"is held up by the job '{stem}-0' of 'c'. That job was cancelled, but has not ended" in warning
+        await job.advance(2 * MINUTE_MS)
+
+
 async def test_child_that_finishes_despite_the_cancel_keeps_its_result(job: Parent) -> None:
     await job.start()
     await job.children(1)
