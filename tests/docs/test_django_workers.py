@@ -209,3 +209,49 @@ def test_deploy_check_finds_changed_and_removed_tasks_and_declares_nothing(tmp_p
     assert "missing a required argument: 'order'" in done.stdout
     assert "unknown task shop.tasks.removed" in done.stdout
     assert "does not fit 2 jobs" in done.stdout
+
+
+DECORATED_TASKS = """
+from functools import wraps
+from django.db import transaction
+
+def with_mailer(function):
+    @wraps(function)
+    def wrapper(*args, **kwargs):
+        return function("mailer", *args, **kwargs)
+    return wrapper
+
+def for_tenant(function):
+    @wraps(function)
+    def wrapper(tenant, *args, **kwargs):
+        kwargs["database"] = tenant
+        kwargs.pop("locale", None)
+        return function(*args, **kwargs)
+    return wrapper
+
+@task
+@for_tenant
+@transaction.atomic
+@with_mailer
+def remind(mailer, order, *, database): ...
+
+@task
+@transaction.atomic
+def archive(order, year): ...
+"""
+
+
+def test_deploy_check_follows_the_arguments_through_decorators(tmp_path: Path, nodes: str) -> None:
+    project = create_project(tmp_path, 'TASKS["default"]["OPTIONS"] = {"prefix": "decorated"}\n')
+    with (project / "shop/tasks.py").open("a") as tasks:
+        tasks.write(DECORATED_TASKS)
+    with Simpul(nodes) as sp:
+        sp.enqueue("decorated:default", "shop.tasks.remind", ["acme", 17], {"locale": "id"})
+        for task in ("remind", "archive"):
+            sp.enqueue("decorated:default", f"shop.tasks.{task}", ["acme"])
+    command = [sys.executable, *DJANGO_WORKER, "--check"]
+    variables = environment(SIMPUL_URL=nodes)
+    done = subprocess.run(command, cwd=project, env=variables, capture_output=True, text=True, check=False)
+    assert "missing a required argument: 'order'" in done.stdout, done.stderr
+    assert "missing a required argument: 'year'" in done.stdout
+    assert "does not fit 2 jobs" in done.stdout
