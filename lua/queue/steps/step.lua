@@ -13,6 +13,7 @@
 --   run_ms?: how long each step ran, in their order and separated by spaces; 0 or empty = unknown
 --   pivot?: 1 = the job's held cleanups are dropped if the first step is new; only = they are dropped, and no step is stored
 --   sent?: 1 = name and result are those of a sent record (see queue/lib/steps/sent_records), and no step is stored
+--   cleanups?: the names of the cleanups to drop, as a MessagePack array; empty = all
 -- Replies:
 --   OK entry:bytes: the stored entries of these steps, concatenated. An entry may come from an earlier call. If no step was to be
 --     stored, this is the entry that a step with the result null would have
@@ -45,9 +46,13 @@ local journal = JournalPages.open(queue, ARGV.id)
 -- A dropped cleanup keeps its entry, so that a replay does not store it again.
 local drops_cleanups = ARGV.pivot == "only" or ARGV.pivot == "1" and not JournalPages.has_outcome(journal, ARGV.name)
 if drops_cleanups then -- rare
+  local named = {}
+  for _, name in ipairs(ARGV.cleanups ~= "" and cmsgpack.unpack(ARGV.cleanups) or {}) do
+    named[name] = true
+  end
   for _, entry in ipairs(JournalEntry.entries_in(JournalPages.text_of(journal), CleanupEntry.cleanup_section)) do
     local held = CleanupEntry.held_message(entry)
-    if held then
+    if held and (ARGV.cleanups == "" or named[JournalEntry.parse(entry)]) then
       JournalPages.replace_step(journal, entry, CleanupEntry.dropped_entry(entry, held.id))
     end
   end

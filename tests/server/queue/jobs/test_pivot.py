@@ -47,6 +47,16 @@ async def test_refused_pivot_keeps_the_cleanups_until_pivot_only(direct_node: Di
     assert len((await find(direct_node))["journal"]["steps"]) == 4
 
 
+async def test_pivot_only_with_names_keeps_the_other_cleanups(direct_node: DirectNode) -> None:
+    delivery = await start(direct_node)
+    await hold(direct_node, delivery, "abc")
+    await direct_node.ask(
+        "/queue/step", **delivery, name="ship", result=None, pivot_only=True, cleanups=["a", "c", "x"]
+    )
+    await bury(direct_node, delivery)
+    assert await drain(direct_node) == [["b"]]
+
+
 async def test_job_that_died_after_its_pivot_is_exported_and_redriven(direct_node: DirectNode) -> None:
     delivery = await start(direct_node)
     await hold(direct_node, delivery, "a")
