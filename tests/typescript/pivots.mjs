@@ -84,6 +84,23 @@ test("a stored step that a deploy has made a pivot drops the cleanups", async (t
   assert.deepEqual(await deployed(t, order((job) => job), order((job) => job.pivot())), []);
 });
 
+for (const [title, before] of Object.entries({
+  "has made a pivot": (job, { undo }) => undo("refund").then(() => job.step("ship", () => 0)),
+  "has given another cleanup": (job, { undo }) => undo("refund less").then(() => job.pivot().step("ship", () => 0)),
+})) {
+  test(`a stored step that a deploy ${title} keeps only the cleanups after it`, async (t) => {
+    const after = (job, { undo }) => undo("refund").then(() => job.pivot().step("ship", () => 0));
+    const withVoucher = (code) => (job, saga) => code(job, saga).then(() => saga.undo("refund the voucher"));
+    assert.deepEqual(await deployed(t, withVoucher(before), withVoucher(after)), ["refund the voucher"]);
+  });
+}
+
+test("a stored step that a deploy has made a pivot drops the cleanup inside an earlier step", async (t) => {
+  const order = (stepsOf) => (job, { undo }) =>
+    job.step("pay", () => undo("refund")).then(() => stepsOf(job).step("ship", () => 0));
+  assert.deepEqual(await deployed(t, order((job) => job), order((job) => job.pivot())), []);
+});
+
 const cleanups = (...pairs) => async (_, { undo }) => {
   for (const [name, event] of pairs) await undo(name, event);
 };

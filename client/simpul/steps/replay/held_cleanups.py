@@ -33,8 +33,10 @@ class HeldCleanups:
     def on_stored(self, name: str) -> None:
         self._held[name] = None
 
-    def on_dropped(self) -> None:
-        self._held = {}
+    def on_dropped(self, names: list[str] | None = None) -> None:
+        """By default, all were dropped."""
+        for name in names or self._held.copy():
+            self._held.pop(name, None)
 
     def reserve(self, cleanup: Activity, call_json: bytes) -> str:
         """Returns the name in the journal. A new name takes over a cleanup that a deploy seems to have renamed. If
@@ -64,16 +66,16 @@ class HeldCleanups:
                 return name
         return None
 
-    def all_precede(self, pivot: Activity, stored_pivot: Step) -> bool:
-        """Whether the job holds cleanups that a replayed pivot should have dropped, and no others.
+    def held_before(self, pivot: Activity, stored_pivot: Step) -> list[str]:
+        """The held cleanups that a replayed pivot should have dropped.
 
-        That follows a deploy which has made the step a pivot, or has added or renamed a cleanup before it.
+        They follow a deploy which has made the step a pivot, or has added or renamed a cleanup before it.
         """
-        held = self._held.copy()
-        return bool(held) and all(
-            stored is None or (stored.at_ms <= stored_pivot.at_ms and self._is_reached(name, pivot))
-            for name, stored in held.items()
-        )
+        return [
+            name
+            for name, stored in self._held.copy().items()
+            if stored is None or (stored.at_ms <= stored_pivot.at_ms and self._is_reached(name, pivot))
+        ]
 
     def _is_reached(self, name: str, asker: Activity) -> bool:
         return name in self._asked or self._reached.includes_step_around(name, asker)

@@ -95,10 +95,10 @@ class StepWriter:
         with self._run.steps.while_running(marker):
             yield from self._enqueue(marker, write)
 
-    def drop_cleanups(self, pivot: Activity) -> Flow[None]:
-        """For a pivot whose work is done, but whose result is not stored now."""
+    def drop_cleanups(self, pivot: Activity, names: list[str] | None = None) -> Flow[None]:
+        """For a pivot whose work is done, but whose result is not stored now. By default, it drops all cleanups."""
         delivery = delivery_of(self._run.attempt.message)
-        request = StepRequest(name=pivot.name, result=msgspec.Raw(b"null"), pivot_only=True, **delivery)
+        request = StepRequest(name=pivot.name, result=msgspec.Raw(b"null"), pivot_only=True, cleanups=names, **delivery)
         yield from self.write(call(request), f"the cleanups before step {pivot.name} cannot be dropped")
         self._run.delivery.has_cleanup = False
 

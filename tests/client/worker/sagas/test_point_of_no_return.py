@@ -93,18 +93,23 @@ def test_pivot_that_ends_together_with_other_steps_drops_the_cleanups(async_app:
     assert async_app.effects == ["charge"]
 
 
+@pytest.mark.parametrize("later", [[], ["apologize"]])
 @pytest.mark.parametrize(("was_pivot", "cleanup"), [(False, "refund"), (True, "renamed")])
-def test_deploy_leaves_no_cleanup_before_a_replayed_pivot(app: App, was_pivot: bool, cleanup: str) -> None:
+def test_deploy_leaves_no_cleanup_before_a_replayed_pivot(
+    app: App, was_pivot: bool, cleanup: str, later: list[str]
+) -> None:
     async def program(is_pivot: bool, cleanup: str) -> None:
         await charge(app, cleanup)
         await (app.job.pivot() if is_pivot else app.job).step("ship", app.do, "ship")
+        for name in later:
+            await app.job.on_failure(name, app.undo.call(name))
         await app.job.sleep("pause", HOUR_S)
         raise Reject("no receipt")
 
     job = app.start(partial(program, was_pivot, "refund"))
     app.deploy(partial(program, True, cleanup))
     app.pass_hours()
-    assert (job.status().reason, app.effects) == ("no receipt", ["charge", "ship"])
+    assert (job.status().reason, app.effects) == ("no receipt", ["charge", "ship", *later])
 
 
 @pytest.mark.parametrize(

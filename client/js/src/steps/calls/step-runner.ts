@@ -64,11 +64,11 @@ export class StepRunner {
       return steps.gate.admit(scope)?.then(start) ?? start();
     };
     // A deploy may have made a stored step a pivot, or added a cleanup before it.
-    let followsHeldCleanups = false;
-    const check = () => (followsHeldCleanups = isPivot === true && steps.cleanupNames.hasAskedForAllHeld);
+    let leftCleanups: string[] = [];
+    const check = () => (leftCleanups = isPivot ? steps.cleanupNames.heldBefore(call.scope!) : []);
     const step: Attempted = await steps.openStep("step", name, perform, { call, check });
-    if (followsHeldCleanups && !step.failure?.final && steps.hasOutcome("step", step.name)) {
-      await steps.stored(call.scope!, () => steps.journal.dropCleanups(step.name));
+    if (leftCleanups.length > 0 && !step.failure?.final && steps.hasOutcome("step", step.name)) {
+      await steps.stored(call.scope!, () => steps.journal.dropCleanups(step.name, leftCleanups));
     }
     if (hasReturnedUndefined(step)) return undefined;
     if (!step.failure?.final) return this.steps.readOrMisfit(() => this.steps.unwrap(step.result));

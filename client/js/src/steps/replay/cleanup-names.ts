@@ -18,10 +18,16 @@ export class CleanupNames {
     private readonly called: CalledNames,
   ) {}
 
-  /** Whether the job holds cleanups, and this run has asked for all of them. */
-  get hasAskedForAllHeld(): boolean {
-    const held = this.journal.heldCleanups;
-    return held.length > 0 && held.every((name) => this.matched.has(name));
+  /** The held cleanups that come before a pivot which an earlier run has stored, and so should have been dropped. */
+  heldBefore(pivot: Scope): string[] {
+    const { journal } = this;
+    const stored = journal.earlierStep(pivot.name);
+    if (!stored) return [];
+    return journal.heldCleanups.filter((name) => {
+      const earlier = journal.earlierCleanup(name);
+      if (!earlier) return true; // this run has stored it
+      return earlier.at_ms <= stored.at_ms && (this.matched.has(name) || this.called.hasStepAround(name, pivot));
+    });
   }
 
   /** The name under which the cleanup must be stored. Undefined if an earlier run has stored it. */

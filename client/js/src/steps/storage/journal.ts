@@ -240,13 +240,14 @@ export class Journal {
     return this.storeEncoded(name, json + notes, runMs, isPivot);
   }
 
-  /** Drops the held cleanups for a pivot whose result is stored already, or cannot be stored. */
-  async dropCleanups(name: string): Promise<void> {
-    const members = `"name":${JSON.stringify(name.toWellFormed())},"result":null,"pivot_only":true`;
+  /** Drops held cleanups, by default all, for a pivot whose result is stored already, or cannot be stored. */
+  async dropCleanups(name: string, cleanups?: string[]): Promise<void> {
+    let members = `"name":${JSON.stringify(name.toWellFormed())},"result":null,"pivot_only":true`;
+    if (cleanups) members += `,"cleanups":${JSON.stringify(cleanups)}`;
     await this.writeInOrder(() => this.post("/queue/step", members)).catch((error: unknown) => {
       throw this.onWriteFailed(error, `pivot ${name}`);
     });
-    this.heldCleanups = [];
+    this.heldCleanups = cleanups ? this.heldCleanups.filter((held) => !cleanups.includes(held)) : [];
   }
 
   /**
