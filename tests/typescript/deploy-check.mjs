@@ -7,12 +7,14 @@ import { after, test } from "node:test";
 import { currentJob, Simpul } from "simpul";
 import superjson from "superjson";
 
+import { closedAddress, mockNode } from "./helpers.mjs";
+
 const sp = new Simpul({ timeoutMs: 60_000 });
 after(() => sp.close());
 
 const HEAD = `
 import { Simpul } from "simpul";
-const sp = new Simpul({ timeoutMs: 60_000 });
+const sp = new Simpul({ timeoutMs: Number(process.env.TIMEOUT_MS ?? 60_000) });
 const tasks = sp.tasks(process.env.TOPIC);
 const ran = () => console.log("a task has run");
 `;
@@ -79,9 +81,41 @@ test("a program without runWorkers is checked when it is idle, takes no job and 
   assert.deepEqual(await stateOf(topic), before);
 });
 
+test("SIMPUL_WORKER_CHECK=true also takes no job", async () => {
+  const topic = randomUUID();
+  await sp.tasks(topic).enqueue("order", [1, "EUR"]);
+  const program = `${WORKER} await sp.runWorkers({ burst: true });`;
+  const { report } = await check(topic, program, { SIMPUL_WORKER_CHECK: "true" });
+  assert.match(report, /^\S+ 1 unfinished job,/);
+});
+
+test("a dead letter that does not fit is listed, and the check exits with 0", async () => {
+  const topic = randomUUID();
+  await sp.tasks(topic).enqueue("removed", []);
+  const { receipt } = await sp.call("/queue/consume", { topic });
+  await sp.call("/queue/bury", { topic, receipt });
+  const { exitCode, report, errors } = await check(topic, WORKER);
+  assert.equal(exitCode, 0, errors);
+  assert.match(report, /1 dead letter of removed, .*\nDead letters do not count/);
+});
+
+test("without the scope for one topic, the check reads the others and exits with 2", async (t) => {
+  const refusal = { code: "scope_missing", status: 403, retry: "no", detail: "It needs queue:read.", action: "" };
+  const { address } = await mockNode(t, async ({ path, body }) =>
+    body.topic === "closed" ? [403, refusal] : [200, await sp.call(path, body)],
+  );
+  const program = `sp.tasks("closed").worker({ ran }); ${WORKER}`;
+  const { exitCode, report, errors } = await check(randomUUID(), program, { SIMPUL_URL: address });
+  assert.equal(exitCode, 2, errors);
+  assert.match(report, /^\S+ 0 unfinished jobs, 0 held cleanups, 0 dead letters\n$/);
+  assert.match(errors, /Cannot check closed: .*queue:read/);
+});
+
 for (const [situation, program, variables, problem] of [
   ["has no worker of tasks", "tasks.topic.worker(ran); await sp.runWorkers();", {}, /no worker of tasks/],
   ["exits by itself", `${WORKER} process.exit(0);`, {}, /exited before the check/],
+  ["fails to load", `${WORKER} throw new Error("no settings");`, {}, /exited before the check/],
+  ["reaches no node", WORKER, { SIMPUL_URL: await closedAddress(), TIMEOUT_MS: "200" }, /Cannot check \S+: No node/],
   ["has a key that the nodes refuse", WORKER, { SIMPUL_KEY: "simpul_unknown" }, /Cannot check .*key/],
 ]) {
   test(`the check of a program that ${situation} exits with 2`, async () => {

@@ -12,5 +12,6 @@ from tests.typescript.package import SOURCES, install_unbundled, run
 def test_the_suite_for_deploy_checks_passes(tmp_path: Path, tls_env: dict[str, str]) -> None:
     install_unbundled(tmp_path)
     (tmp_path / "node_modules" / "superjson").symlink_to(SOURCES / "node_modules" / "superjson")
-    shutil.copy(Path(__file__).with_name("deploy-check.mjs"), tmp_path)
+    for name in ("helpers.mjs", "deploy-check.mjs"):
+        shutil.copy(Path(__file__).with_name(name), tmp_path)
     assert "# fail 0" in run("node", "--test-reporter=tap", "deploy-check.mjs", cwd=tmp_path, env=tls_env)

@@ -17,7 +17,8 @@ class WorkersInDeployCheck(BaseException):
 
 
 def is_deploy_check() -> bool:
-    return os.environ.get(VARIABLE) == "1"
+    """Any other value than "0" or "false" counts, because a check that is taken for a worker would run real jobs."""
+    return os.environ.get(VARIABLE, "").lower() not in ("", "0", "false")
 
 
 @contextmanager

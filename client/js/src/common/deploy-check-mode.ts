@@ -1,4 +1,7 @@
-/** Whether this process only checks a deploy. It then starts no workers and declares nothing. */
+/**
+ * Whether this process only checks a deploy. It then starts no workers and declares nothing. Any other value than "0"
+ * or "false" counts, because a check that is taken for a worker would run real jobs.
+ */
 export function isDeployCheck(): boolean {
-  return process.env.SIMPUL_WORKER_CHECK === "1";
+  return !["", "0", "false"].includes(process.env.SIMPUL_WORKER_CHECK?.toLowerCase() ?? "");
 }
