@@ -5,7 +5,7 @@ import { test } from "node:test";
 import PQueue from "p-queue";
 import { currentJob, Retry } from "simpul";
 
-import { client, durable, gate, KEEP, shorten, until } from "./helpers.mjs";
+import { client, durable, gate, internals, KEEP, shorten, until } from "./helpers.mjs";
 
 const MINUTE_MS = 60_000;
 const hasState = (job, state) => until(async () => (await job.status()).state === state);
@@ -61,6 +61,32 @@ test("a job whose backoff has ended waits for a slot", async (t) => {
   isQueued.open();
   await Promise.all([job.result(), second.result()]);
   assert.equal(events[events.indexOf("other begins") + 1], "other ends");
+});
+
+for (const [work, isInStep, longestMs] of [
+  ["long steps", true, 0],
+  ["work outside of steps", false, MINUTE_MS],
+]) {
+  test(`jobs whose backoffs have ended exceed the concurrency by one at most beside ${work}`, async () => {
+    const slots = new (internals("worker/slots").Slots)(1, () => {});
+    const [running, ...waiting] = [0, 1, 2].map(() => ({ message: { task: "run" }, isInStep }));
+    slots.take(running);
+    const reclaimed = waiting.map((job) => slots.reclaim(job, 1, longestMs));
+    await Promise.race(reclaimed);
+    await new Promise((resolve) => setTimeout(resolve, 20)); // the other job checks again
+    assert.equal(slots.users.size, 2);
+    [...slots.users].forEach((job) => slots.free(job));
+    await Promise.all(reclaimed);
+  });
+}
+
+test("a backoff inside withLock suspends the job, so that others get the lock", async (t) => {
+  const ship = busyOnce(MINUTE_MS);
+  const { sp, job } = await durable(t, ({ topic, retrying }) =>
+    sp.withLock(topic, {}, () => retrying().step("ship", ship)),
+  );
+  await hasState(job, "delayed");
+  await until(() => isFree(sp, job.topic));
 });
 
 test("a signal beats a short backoff in a race", async (t) => {

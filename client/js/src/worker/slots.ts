@@ -42,8 +42,9 @@ export class Slots {
   }
 
   /**
-   * The jobs in the slots may be waiting for a semaphore that this one holds. So it exceeds the concurrency after
-   * `longestMs`, or after `briefMs` if they are all of its own task and none of them runs a step.
+   * The jobs in the slots may be waiting for a semaphore that this one holds. So one job may exceed the concurrency
+   * after `longestMs`, or after `briefMs` if they are all of its own task and none of them runs a step. A further job
+   * may do so only after `longestMs`, and while none of them runs a step.
    */
   async reclaim(job: SlotUser, briefMs: number, longestMs: number): Promise<void> {
     if (this.freeCount > 0) return this.take(job);
@@ -51,10 +52,14 @@ export class Slots {
     const endsAt = now() + longestMs;
     const mayBeBlocked = (holder: SlotUser) => holder.message.task === job.message.task && !holder.isInStep;
     for (;;) {
-      await waitAtMost(Math.min(briefMs, endsAt - now()), ended);
+      await waitAtMost(briefMs, ended);
       if (!this.waiting.has(job)) return;
       if (job.interruption) return this.endWait(job);
-      if (now() >= endsAt || [...this.holders].every(mayBeBlocked)) return this.take(job);
+      const holders = [...this.holders];
+      const isOverdue = now() >= endsAt;
+      const isFirstAbove = holders.length <= this.concurrency;
+      if (isFirstAbove && (isOverdue || holders.every(mayBeBlocked))) return this.take(job);
+      if (isOverdue && holders.every(({ isInStep }) => !isInStep)) return this.take(job);
     }
   }
 

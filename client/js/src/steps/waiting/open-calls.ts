@@ -137,7 +137,8 @@ export class OpenCalls {
 
   /**
    * A suspension runs no `finally`, which may release a semaphore. So a short backoff prevents it, unless a sleep, a
-   * wait or children are open, whose outcome only a suspension can bring.
+   * wait or children are open, whose outcome only a suspension can bring. Inside `withLock` it does not either, because
+   * the jobs that need the lock would use up their attempts meanwhile.
    */
   private staysInMemory({ scope, dueAt, isHeld }: OpenPause): boolean {
     const { run } = this;
@@ -145,7 +146,12 @@ export class OpenCalls {
     const leftMs = dueAt - now();
     if (isHeld) return this.staysInLimiter(leftMs);
     const limitMs = Math.min(run.harmlessWaitMs, run.settings.budget?.leftMs ?? Infinity, BACKOFF_IN_MEMORY_MS_MAX);
-    return this.keepsBackoffs && !run.isWorkerStopping && leftMs <= limitMs && this.hasOnlyBackoffs;
+    if (!this.keepsBackoffs || run.isWorkerStopping || leftMs > limitMs) return false;
+    return this.hasOnlyBackoffs && !this.isInsideLock;
+  }
+
+  private get isInsideLock(): boolean {
+    return this.pauses.some(({ scope }) => scope.path.some(({ release }) => release !== undefined));
   }
 
   /**
