@@ -12,7 +12,7 @@ from typing import Any
 
 from simpul.queue.failure import MixedHeader
 
-_TRACE_HEADERS = frozenset({"traceparent", "tracestate", "baggage", "sentry-trace"})
+TRACE_HEADERS = frozenset({"traceparent", "tracestate", "baggage", "sentry-trace"})
 """These differ for every message. A hook that finds none starts a trace of its own."""
 
 
@@ -20,7 +20,7 @@ def shared_headers(headers_of_members: Sequence[dict[str, str]]) -> dict[str, st
     shared = headers_of_members[0]
     for headers in headers_of_members:
         shared = {name: value for name, value in shared.items() if headers.get(name) == value}
-    mixed_names = set[str]().union(*headers_of_members) - shared.keys() - _TRACE_HEADERS
+    mixed_names = set[str]().union(*headers_of_members) - shared.keys() - TRACE_HEADERS
     return _GuardedHeaders(shared, mixed_names) if mixed_names else shared
 
 

@@ -1,18 +1,21 @@
 """Publishes, batches and signals as a client makes them: outside of a job's steps, a replay gets the earlier reply.
 
-Headers, delays and priorities do not identify a message, because they may differ in each run.
+Headers identify a message that has no id, because they may name its tenant. Its trace, delay and priority do not,
+because they may differ in each run.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from contextlib import AbstractContextManager, nullcontext
 
 from simpul.api_types import OutgoingMessage
 from simpul.queue.message import Source
 from simpul.queue.publishing import Published
+from simpul.queue.shared_headers import TRACE_HEADERS
 from simpul.steps.lifecycle.activities import enclosing_steps
-from simpul.steps.replay.sent_messages import Reply, SentMessages, digest_of
+from simpul.steps.replay.earlier_replies import Reply
+from simpul.steps.replay.sent_messages import SentMessages, digest_of
 from simpul.steps.running_job import loaded_sent_messages, sent_messages_of_job
 from simpul.tasks import jobs
 from simpul.tasks.runtime_client import RuntimeClient
@@ -25,7 +28,7 @@ class Publishing:
     """
 
     def __init__(
-        self, sent: SentMessages | None, topic: str, messages: Sequence[OutgoingMessage], *, has_random_ids: bool
+        self, sent: SentMessages | None, topic: str, messages: Sequence[OutgoingMessage], generated: Collection[str]
     ) -> None:
         self._sent = sent
         self._topic = topic
@@ -33,9 +36,9 @@ class Publishing:
         self._digests: dict[int, str] = {}
         """Of the missing messages, by their positions."""
         for position, message in enumerate(messages):
-            own_id = None if has_random_ids else message.id
-            digest = digest_of("publish", topic, own_id, message.key, message.data) if sent else ""
-            if sent and (earlier := sent.earlier_reply(digest, has_own_id=own_id is not None)):
+            has_own_id = message.id is not None and "id" not in generated
+            digest = sent.digest_of("publish", topic, _identity_of(message, generated)) if sent else ""
+            if sent and (earlier := sent.earlier_reply(digest, has_own_id=has_own_id)):
                 self._results[position] = result = _published_in(earlier.reply)
                 sent.on_enqueued(earlier.key, [(topic, result.id)])
             else:
@@ -56,10 +59,10 @@ class Publishing:
 
 
 def begin_publishing(
-    client: RuntimeClient, topic: str, messages: Sequence[OutgoingMessage], *, has_random_ids: bool = False
+    client: RuntimeClient, topic: str, messages: Sequence[OutgoingMessage], *, generated: Collection[str] = ()
 ) -> Flow[Publishing]:
-    """With `has_random_ids`, the ids do not identify the messages."""
-    return Publishing((yield from loaded_sent_messages(client)), topic, messages, has_random_ids=has_random_ids)
+    """`generated` names what an integration sets anew in each run: "id", and its own headers."""
+    return Publishing((yield from loaded_sent_messages(client)), topic, messages, generated)
 
 
 def batch_once(
@@ -74,12 +77,12 @@ def batch_once(
     sent = yield from loaded_sent_messages(client)
     if sent is None:
         return (yield from create)
-    digests = [digest_of(message.id, message.key, message.data) for message in members]
+    digests = [digest_of(_identity_of(message)) for message in members]
     order = sorted(range(len(members)), key=digests.__getitem__)
-    digest = digest_of("batch", topic, id, then.id, then.key, then.data, sorted(digests))
+    digest = sent.digest_of("batch", topic, id, _identity_of(then), sorted(digests))
     key: str | None
     if earlier := sent.earlier_reply(digest, has_own_id=id is not None):
-        key, (batch_id, then_id, replies) = earlier
+        key, (batch_id, then_id, replies) = earlier.key, earlier.reply
         results = [_published_in(reply) for _, reply in sorted(zip(order, replies, strict=True))]
         batch = jobs.CreatedBatch(batch_id, results, then_id, [])
     else:
@@ -101,7 +104,7 @@ def signal_once(
     sent = yield from loaded_sent_messages(client)
     if sent is None:
         return (yield from signal)
-    digest = digest_of(
+    digest = sent.digest_of(
         "send" if numbered else "signal", source.name, source.subscription, job_id, request.name, request.data
     )
     if earlier := sent.earlier_reply(digest, has_own_id=not numbered):
@@ -122,6 +125,14 @@ def on_job_cancelled(topic: str, job_id: str) -> None:
     """A cancel inside a step is not repeated, so it must not lead to a new job."""
     if not enclosing_steps.get():
         on_job_failed(topic, job_id)
+
+
+def _identity_of(message: OutgoingMessage, generated: Collection[str] = ()) -> object:
+    if message.id is not None and "id" not in generated:
+        return message.id, message.key, message.data
+    headers = message.headers or {}
+    names = sorted(headers.keys() - TRACE_HEADERS.union(generated))
+    return {name: headers[name] for name in names}, message.key, message.data
 
 
 def _reply_of(result: Published) -> Reply:

@@ -53,6 +53,8 @@ class Run:
     phase = Phase.RUNNING
     is_visible = False
     """Whether the function has asked for its job, and so may have created tasks for steps."""
+    has_function_begun = False
+    """False while the hooks start."""
     has_async_function_ended = False
     """The phase changes one event-loop iteration later."""
     function_error: type[BaseException] | None = None

@@ -10,10 +10,9 @@ from __future__ import annotations
 import hashlib
 import threading
 from base64 import urlsafe_b64encode
-from collections import Counter, defaultdict, deque
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
-from typing import Any, NamedTuple
 
 import msgspec
 
@@ -26,16 +25,14 @@ from simpul.steps.lifecycle.activities import Activity
 from simpul.steps.lifecycle.delivery import journal_request
 from simpul.steps.lifecycle.run import Run
 from simpul.steps.lifecycle.run_states import Status
+from simpul.steps.replay.earlier_replies import DIGEST_CHARS, EarlierReplies, Entry, Reply
 from simpul.steps.storage.writer import StepWriter
 from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
 
-Reply = Any
-"""Any JSON but null. In a record, null voids the reply that an earlier record has under the same key."""
 JobAddress = tuple[str, str]
 """A topic and an id."""
 
-_DIGEST_CHARS = 11
 _KEY_OVERHEAD_BYTES = len('"":,')
 _AFTER_FAILURE = Activity("sent messages", "record", None)
 _TOO_MANY = (
@@ -44,27 +41,20 @@ _TOO_MANY = (
 )
 
 
-class Entry(NamedTuple):
-    key: str
-    """The digest of a message, followed by the number of its occurrence unless it is the first."""
-    reply: Reply
-
-
 def digest_of(*content: object) -> str:
-    return urlsafe_b64encode(hashlib.sha256(msgspec.json.encode(content)).digest())[:_DIGEST_CHARS].decode()
+    return urlsafe_b64encode(hashlib.sha256(msgspec.json.encode(content)).digest())[:DIGEST_CHARS].decode()
 
 
 class SentMessages:
-    def __init__(self, run: Run, writer: StepWriter) -> None:
+    def __init__(self, run: Run, writer: StepWriter, earlier: EarlierReplies) -> None:
         self.is_loaded = not run.attempt.message._delivery.has_journal
         """Whether the records of all earlier runs are known."""
         self._run = run
         self._writer = writer
         self._lock = threading.Lock()
-        self._earlier: dict[str, deque[Entry]] = {}
-        """By digest, the replies of earlier runs that this one has not returned yet."""
-        self._are_earlier_incomplete = False
+        self._earlier = earlier
         self._occurrences = Counter[str]()
+        """By digest, how many messages this run has added."""
         self._keys_of_jobs: dict[JobAddress, str] = {}
         self._unstored: dict[str, Reply] = {}
         self._unstored_bytes = 0
@@ -73,21 +63,17 @@ class SentMessages:
         self._sends_in_flight: set[object] = set()
         self._writes_in_flight: set[object] = set()
 
+    def digest_of(self, *message: object) -> str:
+        """A dead letter keeps its journal, but the worker of a dead-letter topic sends messages of its own."""
+        return digest_of("dead-topic" in self._run.attempt.message.headers, *message)
+
     # -- earlier runs
 
     def on_loaded(self, stored: RunJournal) -> None:
-        records = [msgspec.json.decode(record.replies) for record in stored.sent or ()]
-        replies = {key: reply for record in records if record for key, reply in record.items()}
         with self._lock:
-            if self.is_loaded:
-                return
-            earlier: dict[str, deque[Entry]] = defaultdict(deque)
-            for key, reply in replies.items():
-                digest, occurrence = key[:_DIGEST_CHARS], int(key[_DIGEST_CHARS:] or 1)
-                self._occurrences[digest] = max(self._occurrences[digest], occurrence)
-                if reply is not None:
-                    earlier[digest].append(Entry(key, reply))
-            self._earlier, self._are_earlier_incomplete, self.is_loaded = earlier, None in records, True
+            if not self.is_loaded:
+                self._earlier.on_loaded(stored)
+                self.is_loaded = True
 
     def load(self, load_journal: Flow[None] | None) -> Flow[None]:
         """A blocking call cannot await an async worker's `load_journal`, so it reads the records through its client."""
@@ -105,11 +91,11 @@ class SentMessages:
     def earlier_reply(self, digest: str, *, has_own_id: bool) -> Entry | None:
         """Takes the next reply for such a message. Raises Misfit if nobody can know whether it was sent."""
         with self._lock:
-            if entries := self._earlier.get(digest):
-                return entries.popleft()
-        if self._are_earlier_incomplete and not has_own_id:
+            entry = self._earlier.take(digest)
+            is_unknown = entry is None and not has_own_id and self._earlier.may_lack_reply()
+        if is_unknown:
             raise self._run.postpone_misfit(_TOO_MANY, ())
-        return None
+        return entry
 
     # -- this run
 
@@ -129,7 +115,8 @@ class SentMessages:
         with self._lock:
             if self._unstored_bytes >= SENT_RECORDS_BYTES_MAX:
                 return None
-            self._occurrences[digest] = occurrence = self._occurrences[digest] + 1
+            self._occurrences[digest] += 1
+            occurrence = self._earlier.occurrences_of(digest) + self._occurrences[digest]
             key = digest if occurrence == 1 else f"{digest}{occurrence}"
             self._unstored[key] = reply
             self._unstored_bytes += len(key) + len(msgspec.json.encode(reply)) + _KEY_OVERHEAD_BYTES

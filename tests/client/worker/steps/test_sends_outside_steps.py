@@ -2,13 +2,14 @@
 
 import asyncio
 import json
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from itertools import count
+from secrets import token_hex
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, JobFailed, Reject, RunningJob, Simpul, TaskCall, current_job
+from simpul import AsyncSimpul, JobFailed, Reject, RunningJob, Simpul, TaskCall
 from simpul.api_types import FindRequest
 from simpul.steps.replay import sent_messages
 from simpul.testing import SimpulFixture
@@ -23,7 +24,9 @@ SENDS: dict[str, tuple[Callable[[Simpul], Any], int]] = {
     "enqueue": (lambda sp: sp.enqueue("mails", "send", args=["ada"]).id, 1),
     "enqueue with an id": (lambda sp: sp.enqueue("mails", "send", id="welcome").is_duplicate, 1),
     "publish": (lambda sp: sp.topic("mails").publish("ada"), 1),
-    "publish with a header": (lambda sp: sp.topic("mails").publish(1, headers={"r": current_job().message.receipt}), 1),
+    "publish with a header": (lambda sp: sp.topic("mails").publish(1, headers={"tenant": "acme"}), 1),
+    "publish in a trace": (lambda sp: sp.topic("mails").publish(1, headers={"sentry-trace": token_hex()}), 1),
+    "id with a new header": (lambda sp: sp.topic("mails").publish(1, id="one", headers={"request": token_hex()}), 1),
     "publish twice": (lambda sp: [sp.topic("mails").publish("ada") for _ in range(2)], 2),
     "duplicate": (lambda sp: [sp.topic("mails").publish(number, id="welcome") for number in range(2)], 1),
     "publish_many": (lambda sp: sp.topic("mails").publish_many(["ada", "bob", "ada"]), 3),
@@ -97,6 +100,99 @@ def test_replay_with_another_list_publishes_only_the_new_messages(sp: SimpulFixt
     start(sp, invite)
     assert run_to_end(sp) == ["ada", "bob", "eve"]
     assert ids[0].items() < ids[1].items()
+
+
+def test_message_of_one_tenant_is_not_taken_for_that_of_another(sp: SimpulFixture) -> None:
+    pending = ["acme", "bolt"]
+
+    def invoice_all(job: RunningJob) -> None:
+        for tenant in pending.copy():
+            sp.topic("mails").publish("invoice", headers={"tenant": tenant})
+            job.step(tenant, pending.remove, tenant)
+            if job.attempt == 1:
+                raise ConnectionError
+
+    start(sp, invoice_all)
+    sp.drain(retry=True)
+    assert [message.headers["tenant"] for message in sp.topic("mails").consume(10)] == ["acme", "bolt"]
+
+
+@pytest.mark.parametrize("skipped", ["by a condition", "by a retry loop"])
+def test_message_that_a_replay_skips_is_not_taken_for_a_later_one(sp: SimpulFixture, skipped: str) -> None:
+    tries, later_ids = count(), []
+
+    def edit() -> None:
+        if next(tries) == 0 and skipped == "by a retry loop":
+            raise ConnectionError
+
+    def update(job: RunningJob) -> None:
+        while True:
+            if skipped == "by a retry loop" or not runs:
+                sp.topic("mails").publish("reindex")
+            with suppress(ConnectionError):
+                job.step("edit", edit)
+                break
+        runs.append(job.attempt)
+        job.sleep("first", 60)
+        later_ids.append(sp.topic("mails").publish("reindex").id)
+        job.sleep("second", 60)
+
+    runs: list[int] = []
+    start(sp, update)
+    assert len(run_to_end(sp, 1)) == (2 if skipped == "by a retry loop" else 1)
+    assert run_to_end(sp, 2) == ["reindex"]
+    assert later_ids == later_ids[:1] * 2
+
+
+@pytest.mark.parametrize("first", ["mail", "step"])
+def test_replay_with_another_order_and_a_new_step_sends_nothing_again(sp: SimpulFixture, first: str) -> None:
+    orders = iter([["ada", "bob"], ["eve", "bob", "ada"]])
+
+    def invite(job: RunningJob) -> None:
+        for guest in next(orders):
+            if first == "step":
+                job.step(guest, int)
+            sp.topic("mails").publish(guest)
+            if first == "mail":
+                job.step(guest, int)
+        job.sleep("replies", 60)
+
+    start(sp, invite)
+    assert run_to_end(sp) == ["ada", "bob", "eve"]
+
+
+def test_slow_branch_gets_its_reply_after_another_branch_has_finished_its_replay(
+    sp: SimpulFixture, asp: AsyncSimpul
+) -> None:
+    runs = count()
+
+    async def welcome(job: RunningJob) -> None:
+        is_replay, has_slept = next(runs) > 0, asyncio.Event()
+
+        async def mail() -> None:
+            if is_replay:
+                await has_slept.wait()
+            await asp.topic("mails").publish("ada")
+
+        mailing = asyncio.create_task(mail())
+        await job.asleep("pause", 60)
+        has_slept.set()
+        await mailing
+
+    start(sp, welcome, asp)
+    assert run_to_end(sp) == ["ada"]
+
+
+def test_hook_publishes_around_each_run(sp: SimpulFixture) -> None:
+    @sp.around_job
+    @contextmanager
+    def count_running(_: RunningJob) -> Iterator[None]:
+        sp.topic("mails").publish(1)
+        yield
+        sp.topic("mails").publish(-1)
+
+    start(sp, lambda job: job.sleep("pause", 60))
+    assert run_to_end(sp) == [1, -1, 1, -1]
 
 
 @pytest.mark.parametrize("has_step", [False, True])
@@ -268,3 +364,32 @@ def test_replay_stops_at_a_message_that_did_not_fit_into_the_records(
     assert mails(sp) == guests
     assert job.status().state == ("done" if has_ids else "delayed")
     assert ("more messages outside of steps than its journal can remember" in caplog.text) != has_ids
+
+
+def test_new_message_is_sent_after_a_replay_whose_records_are_incomplete(
+    sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sent_messages, "SENT_RECORDS_BYTES_MAX", 200)
+    guests = [f"guest-{number}" for number in range(20)]
+
+    def invite(job: RunningJob) -> None:
+        sp.topic("invitations").publish_many(guests, ids=guests)
+        job.sleep("replies", 60)
+        sp.topic("mails").publish("report")
+
+    start(sp, invite)
+    assert run_to_end(sp) == ["report"]
+
+
+def test_worker_of_a_dead_letter_topic_sends_a_message_that_the_dead_job_has_sent(sp: SimpulFixture) -> None:
+    def order(job: RunningJob) -> None:
+        sp.topic("mails").publish("order changed")
+        job.step("pay", int)
+        raise Reject("sold out")
+
+    job = start(sp, order)
+    sp.topic(job.topic).configure(dead_letter_topic="failed")
+    sp.drain(retry=True)
+    sp.topic("failed").consume(wait=30)[0].nack(0)
+    sp.topic("failed").worker(lambda _: sp.topic("mails").publish("order changed") and None)
+    assert run_to_end(sp, 1) == ["order changed"] * 2
