@@ -20,6 +20,9 @@ class ReachedCalls:
     def on_moved(self, stored_name: str, call_name: str) -> None:
         self._later_names[stored_name].append(call_name)
 
+    def called_names(self) -> set[str]:
+        return self._called.copy()
+
     def names_of(self, stored_name: str) -> list[str]:
         return [stored_name, *self._later_names.get(stored_name, ())]
 

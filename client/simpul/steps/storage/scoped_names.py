@@ -35,6 +35,11 @@ def last_part(name: str) -> str:
     return name.rpartition(BELOW)[2]
 
 
+def depth_of(name: str) -> int:
+    """How many steps enclose the call."""
+    return name.count(BELOW)
+
+
 def steps_around(name: str) -> list[str]:
     """For `a > b > c`, these are `a` and `a > b`."""
     return list(accumulate(name.split(BELOW)[:-1], lambda outer, inner: outer + BELOW + inner))

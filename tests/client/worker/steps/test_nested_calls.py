@@ -241,6 +241,60 @@ def test_job_stops_if_a_new_step_has_taken_the_entry_of_a_later_call(app: App) -
     assert (job.status().state, "is used twice" in str(job.status().error)) == ("dead", True)
 
 
+@pytest.mark.parametrize("removed", ["outside", "inside"])
+def test_call_after_a_pause_does_not_take_the_entry_of_a_removed_one(app: App, removed: str) -> None:
+    async def notify(where: str, name: str) -> Any:
+        call = partial(app.job.step, name, app.do, where)
+
+        async def helper() -> Any:
+            return await call()
+
+        return await (call() if where == "outside" else app.job.step("order", helper))
+
+    later = "inside" if removed == "outside" else "outside"
+
+    async def after(name: str) -> None:
+        await app.job.sleep("pause", HOUR_S)
+        await notify(later, name)
+
+    async def before() -> None:
+        await notify(removed, "notify")
+        await after("notify")
+
+    job = app.start(before)
+    app.deploy(partial(after, "notify"))
+    app.pass_hours()
+    assert (job.status().state, "give it another name" in str(job.status().error)) == ("delayed", True)
+    if later == "outside":  # a step around the call runs again only in a new process
+        app.deploy(partial(after, "notify again"))
+        app.pass_hours()
+        assert (job.status().state, app.effects) == ("done", [removed, later])
+
+
+@pytest.mark.parametrize("change", ["new step", "shorter list"])
+def test_call_does_not_take_the_entry_of_one_item_of_a_loop(app: App, change: str) -> None:
+    async def bill(customer: str) -> Any:
+        return await app.job.step("charge", app.do, customer)
+
+    async def program(customers: list[str], fee_name: str | None) -> None:
+        if fee_name and change == "new step":
+            await app.job.step(fee_name, app.do, "fee")
+        for customer in customers:
+            await app.job.step(f"bill {customer}", bill, customer)
+        if fee_name and change == "shorter list":
+            await app.job.step(fee_name, app.do, "fee")
+        await app.job.sleep("pause", HOUR_S)
+
+    job = app.start(partial(program, ["ada", "bob"] if change == "new step" else ["ada"], None))
+    customers = ["ada", "bob"] if change == "new step" else ["bob"]
+    app.deploy(partial(program, customers, "charge"))
+    app.pass_hours()
+    assert (job.status().state, "give it another name" in str(job.status().error)) == ("delayed", True)
+    app.deploy(partial(program, customers, "fee"))
+    app.pass_hours()
+    assert (job.status().state, app.effects) == ("done", ["ada", "bob", "fee"])
+
+
 def test_wrapped_step_keeps_its_caught_failure(app: App) -> None:
     async def ship() -> None:
         if await app.do("ship") and app.effects.count("ship") == 1:
