@@ -6,21 +6,29 @@ which the messages differ, the call ends before its function starts, and they ar
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any
 
 from simpul.queue.failure import MixedHeader
 
-TRACE_HEADERS = frozenset({"traceparent", "tracestate", "baggage", "sentry-trace"})
-"""These differ for every message. A hook that finds none starts a trace of its own."""
+_TRACING_HEADER = re.compile(
+    r"trace|baggage|b3\b|datadog|newrelic|(request|correlation|causation|span)[-_.]?id", re.IGNORECASE
+)
+
+
+def is_tracing_header(name: str) -> bool:
+    """Such a header may differ for every message, and only serves logs and traces."""
+    return _TRACING_HEADER.search(name) is not None
 
 
 def shared_headers(headers_of_members: Sequence[dict[str, str]]) -> dict[str, str]:
     shared = headers_of_members[0]
     for headers in headers_of_members:
         shared = {name: value for name, value in shared.items() if headers.get(name) == value}
-    mixed_names = set[str]().union(*headers_of_members) - shared.keys() - TRACE_HEADERS
+    unshared_names = set[str]().union(*headers_of_members) - shared.keys()
+    mixed_names = {name for name in unshared_names if not is_tracing_header(name)}
     return _GuardedHeaders(shared, mixed_names) if mixed_names else shared
 
 

@@ -9,10 +9,12 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from contextlib import AbstractContextManager, nullcontext
 
+from msgspec.structs import replace
+
 from simpul.api_types import OutgoingMessage
 from simpul.queue.message import Source
 from simpul.queue.publishing import Published
-from simpul.queue.shared_headers import TRACE_HEADERS
+from simpul.queue.shared_headers import is_tracing_header
 from simpul.steps.lifecycle.activities import enclosing_steps
 from simpul.steps.replay.earlier_replies import Reply
 from simpul.steps.replay.sent_messages import SentMessages, digest_of
@@ -41,6 +43,7 @@ class Publishing:
             if sent and (earlier := sent.earlier_reply(digest, has_own_id=has_own_id)):
                 self._results[position] = result = _published_in(earlier.reply)
                 sent.on_enqueued(earlier.key, [(topic, result.id)])
+                sent.replayed[topic, result.id] = message
             else:
                 self._digests[position] = digest
         self.missing = [messages[position] for position in self._digests]
@@ -115,6 +118,13 @@ def signal_once(
     return is_stored
 
 
+def forgotten_message(topic: str, job_id: str) -> OutgoingMessage | None:
+    """For a job that is no longer kept. If an earlier run has enqueued it, the replay must do so again for a result."""
+    sent = sent_messages_of_job()
+    message = sent.replayed.pop((topic, job_id), None) if sent else None
+    return None if message is None else replace(message, id=job_id)
+
+
 def on_job_failed(topic: str, job_id: str) -> None:
     """Call this when a job turns out to have no result."""
     if sent := sent_messages_of_job():
@@ -131,7 +141,7 @@ def _identity_of(message: OutgoingMessage, generated: Collection[str] = ()) -> o
     if message.id is not None and "id" not in generated:
         return message.id, message.key, message.data
     headers = message.headers or {}
-    names = sorted(headers.keys() - TRACE_HEADERS.union(generated))
+    names = sorted(name for name in headers if name not in generated and not is_tracing_header(name))
     return {name: headers[name] for name in names}, message.key, message.data
 
 

@@ -16,7 +16,7 @@ from contextlib import contextmanager, suppress
 
 import msgspec
 
-from simpul.api_types import SENT_RECORDS_BYTES_MAX, RunJournal, StepRequest
+from simpul.api_types import SENT_RECORDS_BYTES_MAX, OutgoingMessage, RunJournal, StepRequest
 from simpul.error import SimpulError
 from simpul.errors import ReceiptExpired
 from simpul.queue.settling import delivery_of
@@ -49,6 +49,8 @@ class SentMessages:
     def __init__(self, run: Run, writer: StepWriter, earlier: EarlierReplies) -> None:
         self.is_loaded = not run.attempt.message._delivery.has_journal
         """Whether the records of all earlier runs are known."""
+        self.replayed: dict[JobAddress, OutgoingMessage] = {}
+        """The messages that this run has not published, because an earlier one has."""
         self._run = run
         self._writer = writer
         self._lock = threading.Lock()

@@ -9,7 +9,7 @@ from secrets import token_hex
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, JobFailed, Reject, RunningJob, Simpul, TaskCall
+from simpul import AsyncSimpul, JobFailed, JobPending, Reject, RunningJob, Simpul, TaskCall
 from simpul.api_types import FindRequest
 from simpul.steps.replay import sent_messages
 from simpul.testing import SimpulFixture
@@ -288,6 +288,27 @@ def test_retry_enqueues_again_a_job_whose_end_has_failed_the_run(sp: SimpulFixtu
     start(sp, report)
     sp.drain(retry=True)
     assert len(set(ids)) == 2
+
+
+def test_replay_enqueues_again_a_job_whose_result_is_no_longer_kept(sp: SimpulFixture) -> None:
+    ids = []
+
+    def report(job: RunningJob) -> None:
+        for number in range(6):
+            part = sp.enqueue("parts", "render", args=[number])
+            ids.append(part.id)
+            with suppress(JobPending):
+                part.result(wait=0)
+        job.sleep("pause", 60)
+
+    job = start(sp, report)
+    sp.drain()
+    for message in sp.topic("parts").consume(6):
+        message.ack()
+    sp.advance(61)
+    sp.drain(retry=True)
+    assert job.status().state == "done"
+    assert ids == [message.id for message in sp.topic("parts").consume(6)] * 2
 
 
 def test_replay_keeps_a_job_whose_failure_was_handled(sp: SimpulFixture) -> None:
