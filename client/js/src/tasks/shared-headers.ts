@@ -10,8 +10,8 @@ import type { Message } from "./message";
 
 type Headers = Record<string, string>;
 
-/** These differ for every message. A hook that finds none starts a trace of its own. */
-const TRACE_HEADERS = new Set(["traceparent", "tracestate", "baggage", "sentry-trace"]);
+/** @internal Such a header differs for every message, and only serves logs and traces. */
+export const TRACING_HEADER = /trace|baggage|b3\b|datadog|newrelic|(request|correlation|causation|span)[-_.]?id/i;
 
 const guards = new WeakMap<object, SharedHeaders>();
 
@@ -57,7 +57,7 @@ export class SharedHeaders {
 
   private guarded(shared: Headers): Headers {
     const check = (name: string | symbol) => {
-      if (!this.isGuarded || typeof name !== "string" || name in shared || TRACE_HEADERS.has(name)) return;
+      if (!this.isGuarded || typeof name !== "string" || name in shared || TRACING_HEADER.test(name)) return;
       if (this.messages.some(({ headers }) => name in headers)) this.mixedName ??= name;
       this.requireUnmixed();
     };
@@ -69,6 +69,10 @@ export class SharedHeaders {
       has(target, name) {
         check(name);
         return Reflect.has(target, name);
+      },
+      getOwnPropertyDescriptor(target, name) {
+        check(name);
+        return Reflect.getOwnPropertyDescriptor(target, name);
       },
     });
   }
