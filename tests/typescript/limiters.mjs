@@ -118,6 +118,31 @@ test("a job waits if a limiter may have stored its step below a sibling", async 
   assert.match((await job.status()).error, /"bill bob > charge bob" may be .* "bill ada > charge bob"/);
 });
 
+const QUEUED = {
+  step: (job, customer, { events }) => job.step(`charge ${customer}`, () => void events.push(customer)),
+  "step with a prefix": (job, customer, { events }) => job.step(`${customer}:pay`, () => void events.push(customer)),
+};
+
+for (const [title, charge] of Object.entries(QUEUED)) {
+  test(`a ${title} that p-queue has put below a sibling with plain work is not repeated`, async (t) => {
+    const [limit, bobIsCharged] = [pQueue(), gate()];
+    const context = await shop(t, (job) => {
+      const bill = async (customer) => {
+        await limit(() => charge(job, customer, context));
+        if (customer === "ada") return await bobIsCharged.opened;
+        bobIsCharged.open();
+        assert.ok(job.attempt > 1);
+      };
+      return Promise.all(["ada", "bob"].map((customer) => job.step(`bill ${customer}`, () => bill(customer))));
+    });
+    const { job, events, worker } = context;
+    await once(worker, "failed");
+    await Promise.race([once(worker, "failed"), once(worker, "completed")]);
+    assert.deepEqual(events, ["ada", "bob"]);
+    assert.match((await job.status()).error, /"bill bob > .*" may be .* "bill ada > /);
+  });
+}
+
 test("a step that p-queue starts in the context of another branch's lock is not refused", async (t) => {
   const limit = pQueue();
   const context = await shop(t, (job, charge) => {

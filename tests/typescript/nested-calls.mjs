@@ -137,6 +137,34 @@ for (const [title, before, after] of [
   });
 }
 
+const billing = (customers) => async ({ step }, charge) => {
+  for (const customer of customers) await step(`bill ${customer}`, () => charge(customer));
+};
+
+for (const [title, before, after] of [
+  ["an item that has left a list", billing(["ada"]), (job, charge) => billing(["bob"])(job, charge).then(() => charge("fee"))],
+  ["an item of a later loop", billing(CUSTOMERS), (_, charge) => charge("fee")],
+  [
+    "a skipped call before a wait",
+    bare,
+    (job, charge) => job.waitFor("go").then(() => job.step("bill bob", () => charge("bob"))),
+  ],
+]) {
+  test(`a call does not take the entry of ${title}, and the job waits`, async (t) => {
+    shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
+    let code = before;
+    const context = await durable(t, async (job) => {
+      await code(job, (customer) => CALLS.step(job, customer, context));
+      if (code === before) await job.waitFor("go");
+    });
+    const { job, worker, stopsAt } = context;
+    await stopsAt("go");
+    code = after;
+    await Promise.all([Promise.race([once(worker, "failed"), once(worker, "completed")]), job.signal("go")]);
+    assert.match((await job.status()).error, /may be the one that .* give it another name/);
+  });
+}
+
 test("only one of the steps that a deploy has added takes over a stored step", async (t) => {
   const { result, events } = await deployed(t, bare, async ({ step, sleep }, charge) => {
     const ada = await step("bill ada", () => charge("ada"));
@@ -263,3 +291,22 @@ for (const [title, locked] of Object.entries(LOCKED)) {
     });
   }
 }
+
+test("the step around a refused step under a lock runs again only in a newer process", async (t) => {
+  shorten(t, "steps/replay/misfits", "MISFIT_DELAY_MS", 20);
+  let isCorrected = false;
+  const { sp, job, worker, events } = await durable(t, ({ step, topic }) =>
+    step("sell", async () => {
+      events.push("sell");
+      if (!isCorrected) await sp.withLock(topic, () => step("read", () => 1).then(() => step("write", () => 2)));
+    }),
+  );
+  await once(worker, "failed");
+  const [, error] = await once(worker, "failed");
+  assert.deepEqual(events, ["sell"]);
+  assert.match(error.message, /step sell runs again after a deploy .* ordering key/);
+  isCorrected = true;
+  shorten(t, "steps/replay/refused-steps", "PROCESS_STARTED_S", Date.now() / 1000 + 1);
+  await job.result();
+  assert.deepEqual(events, ["sell", "sell"]);
+});

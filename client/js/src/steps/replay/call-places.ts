@@ -32,6 +32,8 @@ export interface Place {
   context: "certain" | "inherited" | "lost";
   /** The position of the last stored outcome that had returned before the call. */
   readonly replayedUpTo: number;
+  /** The last sleep or wait that had returned before the call. */
+  readonly lastPause: string | undefined;
   /** Whether an outcome has led to the call. */
   readonly followsOutcome: boolean;
   /** Whether the parent's previous call was still open. */
@@ -42,6 +44,7 @@ export class CallPlaces {
   private readonly functions = new WeakMap<Scope, StepFunction>();
   private readonly places = new WeakMap<Scope, Place>();
   private runningCount = 0;
+  private lastPause: string | undefined;
 
   constructor(
     private readonly run: Run,
@@ -72,7 +75,8 @@ export class CallPlaces {
   /** The place of a call that is being made. The journal is loaded if it is inside a step. */
   find(kind: CallKind, given: string): Place {
     const { lastReplayed, isResuming } = this.run.order;
-    const place = { given, replayedUpTo: lastReplayed, followsOutcome: isResuming, overlaps: false };
+    const { lastPause } = this;
+    const place = { given, replayedUpTo: lastReplayed, lastPause, followsOutcome: isResuming, overlaps: false };
     const isFlat = !this.journal.isScoped || isNamedAfterSignals(kind, given);
     if (isFlat) return { ...place, parent: undefined, context: "certain" };
     const caller = this.run.callerScope;
@@ -85,6 +89,10 @@ export class CallPlaces {
     if (!parent) return;
     place.overlaps = parent.lastCall?.isClosed === false;
     parent.lastCall = call;
+  }
+
+  onPauseReturned(name: string): void {
+    this.lastPause = name.toWellFormed();
   }
 
   of(call: Scope): Place {

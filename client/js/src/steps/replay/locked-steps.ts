@@ -7,13 +7,13 @@
 import { nextIteration } from "../../common/clock";
 import type { ExclusiveHold, Scope } from "../../common/scope";
 import { namesAround } from "../storage/names";
-import type { Misfits } from "./misfits";
+import type { RefusedSteps } from "./refused-steps";
 
 export class LockedSteps {
   /** The last step that was called under each hold. */
   private readonly lastSteps = new WeakMap<ExclusiveHold, Scope>();
 
-  constructor(private readonly misfits: Misfits) {}
+  constructor(private readonly refusedSteps: RefusedSteps) {}
 
   /** `acquired` are the holds that the step's branch has taken with `acquire()`. Undefined if the step may go on. */
   check(step: Scope, acquired: readonly ExclusiveHold[], isReplayed: boolean): Promise<void> | undefined {
@@ -34,7 +34,7 @@ export class LockedSteps {
       `The steps "${previous.name}" and "${step.name}" run under the lock "${hold.name}", which a retry releases ` +
       "between them. Give the jobs an ordering key in place of the lock, or take the lock inside one step that has " +
       "no further steps";
-    await this.misfits.stop(step, new Error(problem));
+    await this.refusedSteps.stop(step, new Error(problem));
   }
 }
 

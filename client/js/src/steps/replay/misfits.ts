@@ -30,12 +30,6 @@ export class Misfits {
     return this.postponeIfUndone(error) ? this.run.park(caller) : Promise.reject(error);
   }
 
-  /** Parks the caller. The job waits also without cleanups, because a retry could go on with a wrong result. */
-  stop(caller: Scope, error: Error): Promise<never> {
-    this.postpone(error, "It could get a wrong result");
-    return this.run.park(caller);
-  }
-
   /** Returns whether the job is postponed. The journal must be loaded. */
   postponeIfUndone(error: Error): boolean {
     if (this.journal.wouldBeUndone) this.postpone(error, WOULD_UNDO);

@@ -15,11 +15,13 @@ import { lastPartOf, namesAround, partsOf } from "../storage/names";
 import { type Doubt, doubtIn } from "../storage/step-notes";
 import { type CallPlaces, nameAt } from "./call-places";
 import type { CalledNames } from "./called-names";
-import type { Misfits } from "./misfits";
+import type { RefusedSteps } from "./refused-steps";
 
 const BIND_ADVICE =
   "A limiter such as p-queue runs a function in the async context of another. Queue the function as " +
   "AsyncResource.bind(() => …), or put the limiter inside the innermost step";
+const MOVE_ADVICE =
+  "If it is not, give it another name. If it is, keep it in its old place until the older jobs have ended";
 
 /** A call of an earlier run. */
 interface EarlierCall {
@@ -29,7 +31,8 @@ interface EarlierCall {
   entry: StoredStep;
 }
 
-type Verdict = "same call" | "another call" | "unknown";
+/** A "dropped" call is one that the job no longer makes. Only a limiter leads to "unknown". */
+type Verdict = "same call" | "another call" | "same or dropped call" | "unknown";
 
 export class MovedCalls {
   private index: Map<string, EarlierCall[]> | undefined;
@@ -42,7 +45,7 @@ export class MovedCalls {
     private readonly journal: Journal,
     private readonly places: CallPlaces,
     private readonly called: CalledNames,
-    private readonly misfits: Misfits,
+    private readonly refusedSteps: RefusedSteps,
   ) {}
 
   /** Whether a call may be waiting for other branches to ask for an entry. */
@@ -104,21 +107,31 @@ export class MovedCalls {
   /** Parks the call if an entry may or may not be its own. */
   private async match(call: Scope, kind: StepKind): Promise<EarlierCall | undefined> {
     const isPossible = (earlier: EarlierCall) => earlier.kind === kind && this.judge(earlier, call) !== "another call";
+    let doubtful: EarlierCall | undefined;
     for (const earlier of this.candidates(call)) {
       if (!isPossible(earlier)) continue;
       await this.letOwnerAsk(earlier, call, () => !isPossible(earlier));
       const verdict = this.judge(earlier, call);
+      if (verdict === "same or dropped call") doubtful ??= earlier;
       if (verdict === "same call") {
         this.called.add(earlier.name); // before a concurrent call can take it, too
         return earlier;
       }
       if (verdict === "unknown") {
-        const problem = `The call "${call.name}" may be the one that an earlier run has stored as "${earlier.name}"`;
-        const repair = "then rerun the job from that entry if its work may be repeated";
-        await this.misfits.stop(call, new Error(`${problem}. ${BIND_ADVICE}, and ${repair}`));
+        await this.stop(
+          call,
+          earlier,
+          `${BIND_ADVICE}, and then rerun the job from that entry if its work may be repeated`,
+        );
       }
     }
+    if (doubtful) await this.stop(call, doubtful, MOVE_ADVICE);
     return undefined;
+  }
+
+  private stop(call: Scope, earlier: EarlierCall, advice: string): Promise<never> {
+    const problem = `The call "${call.name}" may be the one that an earlier run has stored as "${earlier.name}"`;
+    return this.refusedSteps.stop(call, new Error(`${problem}. ${advice}`));
   }
 
   private judge(earlier: EarlierCall, call: Scope): Verdict {
@@ -132,7 +145,27 @@ export class MovedCalls {
       // Its context was lost, so it belongs to one of the steps that were running then.
       return this.wasConcurrent(earlier, call) && !this.hasNamesakes(earlier, call) ? "same call" : "unknown";
     }
-    return isProperSubsequence(stored, current) || isProperSubsequence(current, stored) ? "same call" : "another call";
+    if (!isProperSubsequence(stored, current) && !isProperSubsequence(current, stored)) return "another call";
+    return this.precedesPause(earlier, call) || this.isOneOfSeveral(earlier, call)
+      ? "same or dropped call"
+      : "same call";
+  }
+
+  /** Whether the call's branch has begun after a stored sleep or wait that follows the entry. */
+  private precedesPause({ entry }: EarlierCall, call: Scope): boolean {
+    let place = this.places.of(call);
+    while (place.parent) place = this.places.of(place.parent);
+    const { lastPause } = place;
+    return lastPause !== undefined && this.journal.stepsAfter(entry).some(({ name }) => name === lastPause);
+  }
+
+  /** Whether the call could just as well have left another step: `charge` either `bill ada` or `bill bob`. */
+  private isOneOfSeveral(earlier: EarlierCall, call: Scope): boolean {
+    const name = call.name.toWellFormed();
+    const depth = partsOf(earlier.name).length;
+    const isAlike = (other: string) =>
+      other !== earlier.name && partsOf(other).length === depth && isProperSubsequence(partsOf(name), partsOf(other));
+    return this.namesakeOf(name, isAlike) !== undefined;
   }
 
   /** Only a limiter can have put this call below another step that the run has called. */
@@ -141,10 +174,12 @@ export class MovedCalls {
     const { parent, context } = this.places.of(call);
     if (context === "lost" && !this.isSkipped(earlier.name)) return "same call";
     const doubt = doubtIn(earlier.entry);
-    if (!doubt || !this.wasConcurrent(earlier, call)) return "another call";
-    if (!parent) return "same call";
+    const mayBeQueued = doubt !== undefined || earlier.kind !== "step"; // only a step has a note of its doubt
+    if (!mayBeQueued || !this.wasConcurrent(earlier, call)) return "another call";
+    if (!parent) return doubt ? "same call" : "another call";
+    const isSuspect = doubt === "detached" || isNamedAfterOwnStep(call.name.toWellFormed(), earlier.name);
     // Concurrent steps that share a helper make the same calls.
-    return doubt === "detached" && !this.repeatsOtherNames(call) ? "unknown" : "another call";
+    return isSuspect && !this.repeatsOtherNames(call) ? "unknown" : "another call";
   }
 
   /** Another branch may be about to ask for the entry. All calls of a run share one brief wait for that. */
@@ -234,6 +269,16 @@ export class MovedCalls {
     }
     return index;
   }
+}
+
+/**
+ * Whether the call's own name has a word that tells its steps from those around the entry. So `bill bob > charge bob`
+ * may be stored as `bill ada > charge bob`, whereas `bill bob > charge` and `bill ada > charge` are calls of a helper.
+ */
+function isNamedAfterOwnStep(call: string, entry: string): boolean {
+  const wordsIn = (text = ""): string[] => text.match(/[\p{L}\p{N}]+/gu) ?? [];
+  const [ownWords, otherWords] = [wordsIn(namesAround(call).at(-1)), wordsIn(namesAround(entry).at(-1))];
+  return wordsIn(lastPartOf(call)).some((word) => ownWords.includes(word) && !otherWords.includes(word));
 }
 
 function isProperSubsequence(parts: string[], whole: string[]): boolean {

@@ -6,7 +6,7 @@
 import type { Schemas } from "../../common/api";
 import { nameBelow, sha256, shortened } from "./names";
 
-const NUMBERED_KINDS = ["failure", "overtaken", "suspected", "slow replay"] as const;
+const NUMBERED_KINDS = ["failure", "refusal", "overtaken", "suspected", "slow replay"] as const;
 const NUMBERED = new RegExp(`^(.+) \\((${NUMBERED_KINDS.join("|")}) (\\d+)\\)$`, "s");
 const MOVED = /^(.+) \(moved\)$/s;
 const WAIT = /^(.+) > wait ([0-9a-f]{16})$/s;

@@ -19,6 +19,8 @@ export interface Endings {
     after?: string;
     error: ErrorCopy;
   };
+  /** A call inside the step was refused (`refused-steps.ts`). Python has the same fields. */
+  refusal: { reason: string; worker_started_s: number };
   overtaken: Overtaking;
   /** It only carries the notes that no result could (`step-notes.ts`). */
   suspected: object;
