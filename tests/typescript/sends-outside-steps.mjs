@@ -1,8 +1,13 @@
 // A replay does not repeat what an earlier run has enqueued, published or sent outside of steps.
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { test } from "node:test";
+import { setImmediate as nextIteration } from "node:timers/promises";
 
-import { client, durable, KEEP, mockWorker, range, shorten, until } from "./helpers.mjs";
+import pLimit from "p-limit";
+import { currentJob, Reject } from "simpul";
+
+import { client, durable, gate, KEEP, mockWorker, range, shorten, until } from "./helpers.mjs";
 
 let targets = 0;
 
@@ -26,7 +31,10 @@ const SENDS = {
     2,
     async ({ tasks }) => (await tasks.enqueueMany("send", [{ args: [1] }, { args: [1] }])).map(({ id }) => id),
   ],
-  "publish with a header": [1, ({ topic }, { receipt }) => topic.publish("ada", { headers: { receipt } })],
+  "publish with a request's id": [
+    1,
+    ({ topic }, { receipt }) => topic.publish("ada", { headers: { "x-request-id": receipt } }),
+  ],
   "equal publishes": [2, ({ topic }) => Promise.all([topic.publish("ada"), topic.publish("ada")])],
   "large integers": [2, ({ topic }) => topic.publishMany([{ data: 2n ** 60n }, { data: 2n ** 60n + 1n }])],
   duplicate: [1, ({ topic }) => topic.publishMany(range(2).map((data) => ({ data, id: "welcome" })))],
@@ -113,6 +121,159 @@ for (const isHandled of [false, true]) {
     });
     await job.result();
     assert.equal(ids.size, isHandled ? 1 : 2);
+  });
+}
+
+test("a retry that skips one tenant publishes the equal message of the next", async (t) => {
+  const [mails, pending] = [mailbox(t), ["ada", "bob"]];
+  const { job } = await durable(t, async ({ attempt, step }) => {
+    for (const tenant of [...pending]) {
+      assert.ok(tenant === "ada" || attempt > 1);
+      await mails.topic.publish("invoice", { headers: { tenant } });
+      await step(tenant, () => pending.shift());
+    }
+  });
+  await job.result();
+  const stored = await mails.topic.peek("ready", { max: 100 });
+  assert.deepEqual(
+    stored.map(({ message }) => message.headers.tenant),
+    ["ada", "bob"],
+  );
+});
+
+/** Each has the number of its messages, and runs before a wait and a last message. */
+const BEFORE_WAIT = {
+  "a message that the replay skips": [1, (job, publish, isReplay) => isReplay || publish()],
+  "a message in a retry loop": [
+    2,
+    async ({ step }, publish) => {
+      for (let tries = 1, isDone = false; !isDone; tries++) {
+        await publish();
+        isDone = await step("pay", () => tries > 1 || assert.fail()).catch(() => false);
+      }
+    },
+  ],
+  "a message of a branch that is late in the replay": [
+    1,
+    async ({ step }, publish, isReplay) => {
+      const steps = (isReplay ? nextIteration() : publish()).then(() => step("a", () => 1));
+      await steps.then(() => isReplay && publish());
+    },
+  ],
+};
+
+for (const [title, [count, program]] of Object.entries(BEFORE_WAIT)) {
+  test(`after ${title}, an equal one behind a wait is sent once`, async (t) => {
+    const mails = mailbox(t);
+    let runs = 0;
+    const { job, stopsAt } = await durable(t, async (running) => {
+      const publish = () => mails.topic.publish("sync");
+      await program(running, publish, runs++ > 0);
+      await running.waitFor("first");
+      await publish();
+      await running.waitFor("second");
+    });
+    for (const signal of ["first", "second"]) {
+      await stopsAt(signal);
+      await job.signal(signal);
+    }
+    await job.result();
+    assert.equal((await mails.payloads()).length, count + 1);
+  });
+}
+
+test("a hook's messages before and after the function are both sent in each run", async (t) => {
+  const mails = mailbox(t);
+  const { sp, job, stopsAt, worker } = await durable(t, ({ waitFor }) => waitFor("go"));
+  const secondRunHasEnded = gate();
+  sp.aroundJob(async (_, run) => {
+    await mails.topic.publish(+1);
+    await run();
+    await mails.topic.publish(-1);
+  });
+  worker.on("completed", secondRunHasEnded.open);
+  await stopsAt("go");
+  await until(async () => (await mails.payloads()).length === 2);
+  await job.signal("go");
+  await secondRunHasEnded.opened;
+  assert.deepEqual(await mails.payloads(), [1, -1, 1, -1]);
+});
+
+for (const hasOwnIds of [false, true]) {
+  test(`a replay gets the results of jobs ${hasOwnIds ? "with" : "without"} ids that are no longer kept`, async (t) => {
+    const [mails, results] = [mailbox(t), []];
+    mails.tasks.worker({ double: (value) => 2 * value });
+    const { job, stopsAt } = await durable(t, async ({ waitFor }) => {
+      const enqueue = (value) => mails.tasks.enqueue("double", [value], hasOwnIds ? { id: `part ${value}` } : {});
+      const parts = await Promise.all(range(7).map(enqueue));
+      results.push(await Promise.all(parts.map((part) => part.result())));
+      await waitFor("go");
+    });
+    await stopsAt("go");
+    assert.equal(await mails.topic.purge("finished"), 7);
+    await job.signal("go");
+    await job.result();
+    assert.deepEqual(results, [0, 1].map(() => [0, 2, 4, 6, 8, 10, 12]));
+  });
+}
+
+test("a job goes on after its messages, although the loser of a race is open", async (t) => {
+  const mails = mailbox(t);
+  const { job } = await durable(t, async ({ sleep, step, waitFor }) => {
+    await Promise.race([waitFor("paid"), sleep("deadline", 20)]);
+    for (const customer of ["ada", "bob", "eve"]) await mails.topic.publish(customer);
+    return await step("close", () => "closed");
+  });
+  await until(async () => {
+    const { state, journal } = await job.status();
+    assert.ok(state !== "delayed" || !journal.sent, "the job is suspended after a message");
+    return state === "done";
+  });
+  assert.deepEqual([await job.result(), await mails.payloads()], ["closed", ["ada", "bob", "eve"]]);
+});
+
+test("the worker of a dead-letter topic sends a message that the dead job has sent", async (t) => {
+  const [mails, isHandled] = [mailbox(t), gate()];
+  const failed = mails.sp.topic(`${mails.topic.name} failed`);
+  const tasks = mails.sp.tasks(`${mails.topic.name} orders`);
+  await tasks.topic.configure({ dead_letter_topic: failed.name });
+  await tasks.enqueue("order", []);
+  const order = async () => {
+    await mails.topic.publish("order changed");
+    await currentJob().step("pay", () => 1);
+    throw new Reject("sold out");
+  };
+  tasks.worker({ order });
+  failed.worker(() => mails.topic.publish("order changed").then(isHandled.open));
+  await isHandled.opened;
+  assert.deepEqual(await mails.payloads(), ["order changed", "order changed"]);
+});
+
+class Gone {
+  message = "gone";
+}
+
+const MISSES = {
+  "has lost its class": [new Gone(), (error) => error instanceof Gone],
+  "lacks a field": [Object.assign(new Error("gone"), { token: "a" }), (error) => error.token],
+};
+
+for (const [title, [thrown, isExpected]] of Object.entries(MISSES)) {
+  test(`a replay whose error ${title} sends no message of another branch, and frees its limiter`, async (t) => {
+    shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
+    const [mails, limit] = [mailbox(t), pLimit(1)];
+    const { job, stopsAt, worker } = await durable(t, async ({ step, waitFor }) => {
+      const outcome = await step("ship", () => Promise.reject(thrown))
+        .catch((error) => (isExpected(error) ? "refunded" : "shipped"))
+        .catch(() => "failed");
+      await limit(() => mails.topic.publish(outcome));
+      await step(outcome, () => {});
+      await waitFor("go");
+    });
+    await stopsAt("go");
+    await Promise.all([once(worker, "failed"), job.signal("go")]);
+    assert.match((await job.status()).error, /is replayed without/);
+    assert.deepEqual(await limit(mails.payloads), ["refunded"]);
   });
 }
 

@@ -1,13 +1,16 @@
 /**
  * Publishes and signals as a client makes them: outside of a job's steps, a replay gets the earlier reply.
- * Headers, delays and priorities do not identify a message, because they may differ in each run.
+ * Delays, priorities and the headers of traces do not identify a message, because they may differ in each run.
  */
 
 import { SimpulError } from "../common/errors";
+import { withMembers } from "../common/json";
 import { parseJson, stringifyJson } from "../common/large-integers";
 import { currentScope, isInStep, type Scope } from "../common/scope";
 import type { Send, SendMemory, SendReply } from "../common/send-memory";
 import type { Enqueued, Outgoing } from "../queue/outgoing";
+import type { Publishers } from "../queue/publisher";
+import { TRACING_HEADER } from "../tasks/shared-headers";
 import { isIdTaken } from "../tasks/taken-ids";
 import type { Context } from "./context";
 import { currentFamilyJob } from "./family-job";
@@ -18,7 +21,8 @@ export function publishOnce({ publishers }: Context, topic: string, message: Out
   const familyJob = currentFamilyJob();
   const publish = () => publishers.publish(topic, message, familyJob);
   if (!memory) return publish();
-  return remembered(memory, topic, [message], async () => [await publish()]).then(([result]) => result!);
+  const send = sendOf(publishers, topic, message);
+  return remembered(memory, topic, [send], async () => [await publish()]).then(([result]) => result!);
 }
 
 /** @internal */
@@ -26,7 +30,8 @@ export function publishManyOnce({ publishers }: Context, topic: string, messages
   const memory = memoryOutsideSteps();
   const familyJob = currentFamilyJob();
   if (!memory) return publishers.publishMany(topic, messages, familyJob);
-  return remembered(memory, topic, messages, async (missing) => {
+  const sends = messages.map((message) => sendOf(publishers, topic, message));
+  return remembered(memory, topic, sends, async (missing) => {
     const unsent = missing.map((position) => messages[position]!);
     try {
       return await publishers.publishMany(topic, unsent, familyJob);
@@ -57,13 +62,19 @@ export function onJobFailed(topic: string, id: string): void {
   memoryOf(currentScope())?.onJobLost(topic, id);
 }
 
+/** @internal For an unknown job. If an earlier run has enqueued it, its result has expired, so it must run again. */
+export function enqueueAgain(topic: string, id: string): Promise<unknown> | undefined {
+  return memoryOf(currentScope())?.resend(topic, id);
+}
+
 /** @internal A cancel inside a step is not repeated, so it must not lead to a new job. */
 export function onJobCancelled(topic: string, id: string): void {
   if (!isInStep()) onJobFailed(topic, id);
 }
 
+/** Undefined in a hook, which runs around each run, and may send a message both before and after it. */
 function memoryOf(scope: Scope | undefined): SendMemory | undefined {
-  return scope?.path.at(-1)!.sendMemory?.();
+  return scope?.path.find(({ sendMemory }) => sendMemory)?.sendMemory!();
 }
 
 /** A replay skips a step anyway. */
@@ -75,11 +86,10 @@ function memoryOutsideSteps(): SendMemory | undefined {
 async function remembered(
   memory: SendMemory,
   topic: string,
-  messages: Outgoing[],
+  sends: Send[],
   publish: (missing: number[]) => Promise<Enqueued[]>,
 ): Promise<Enqueued[]> {
   const published = new Map<number, Enqueued>();
-  const sends = messages.map((message) => sendOf(topic, message));
   const replies = await memory.once(sends, async (missing) => {
     const results = await publish(missing);
     results.forEach((result, at) => published.set(missing[at]!, result));
@@ -88,9 +98,16 @@ async function remembered(
   return replies.map((reply, position) => published.get(position) ?? resultIn(reply as string | [string, boolean]));
 }
 
-function sendOf(topic: string, { id, json }: Outgoing): Send {
-  const { key, data } = parseJson(json) as { key?: string; data: unknown };
-  return { identity: stringifyJson(["publish", topic, id, key, data]), hasOwnId: id !== undefined, topic };
+function sendOf(publishers: Publishers, topic: string, message: Outgoing): Send {
+  const { id, json } = message;
+  const { key, data, headers } = parseJson(json) as { key?: string; data: unknown; headers?: object | null };
+  const hasOwnId = id !== undefined;
+  const ownHeaders = hasOwnId ? [] : Object.entries(headers ?? {}).filter(([name]) => !TRACING_HEADER.test(name));
+  const resend = (storedId: string) => {
+    const withId = hasOwnId ? json : withMembers(json, `"id":${JSON.stringify(storedId)}`);
+    return publishers.publish(topic, { id: storedId, json: withId }, currentFamilyJob());
+  };
+  return { identity: stringifyJson(["publish", topic, id, key, data, ownHeaders.sort()]), hasOwnId, topic, resend };
 }
 
 function replyOf({ id, duplicate, dead }: Enqueued): SendReply {

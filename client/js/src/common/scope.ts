@@ -63,7 +63,7 @@ export class Scope {
   onAcquire: ((isExclusive: boolean) => (hold: AcquiredHold) => Promise<void> | undefined) | undefined;
   /** For a lock that is held or requested: asks its function to stop, and keeps the lock. */
   abortWork: ((reason: Error) => void) | undefined;
-  /** For the outermost scope: what the job has sent outside of steps, while a replay may follow. */
+  /** For the scope of the job's function: what it has sent outside of steps, while a replay may follow. */
   sendMemory: (() => SendMemory | undefined) | undefined;
   /** For the outermost scope: called when an error of code that the run has started ends the process. */
   onCrash: ((error: unknown) => void) | undefined;

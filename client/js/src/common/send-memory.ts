@@ -10,6 +10,8 @@ export interface Send {
   outlastsFailure?: boolean;
   /** For a message. */
   topic?: string;
+  /** For a message: publishes it again under the id that it has got. */
+  resend?: (id: string) => Promise<unknown>;
 }
 
 /** The id of a new message, the id of a duplicate and whether that is dead, or whether a signal was stored. */
@@ -26,4 +28,6 @@ export interface SendMemory {
   ): Promise<(SendReply | undefined)[]>;
   /** The job will have no result. If this run fails before its next call, its retry needs a new job. */
   onJobLost(topic: string, id: string): void;
+  /** Enqueues a job of an earlier run again. Undefined if this run has not got its id from such a reply. */
+  resend(topic: string, id: string): Promise<unknown> | undefined;
 }

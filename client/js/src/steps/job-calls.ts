@@ -39,8 +39,7 @@ export class JobCalls {
   }
 
   rememberSends(): SentMessages {
-    const { run, journal, misfits } = this.steps;
-    return new SentMessages(run, journal, misfits);
+    return new SentMessages(this.steps);
   }
 
   onJobReturned(): Promise<void> {

@@ -135,6 +135,16 @@ export class CaughtFailures {
     if (this.missedHandlers.checkBranch()) await this.run.park(next);
   }
 
+  /**
+   * For a message that no earlier run has sent. Postpones the job unless the expected calls follow. A mere doubt about
+   * the class is not enough, because a message also looks new if it contains the time.
+   */
+  checkBranchOfSend(caller: Scope): Promise<unknown> | undefined {
+    const isOnBranch = () => !this.missedHandlers.expectsCallsAfterMiss;
+    if (!this.journal.isScoped || isOnBranch()) return undefined;
+    return this.grace(caller, isOnBranch).then(() => isOnBranch() || this.missedHandlers.checkBranch());
+  }
+
   /** For a step whose function has ended. If it returns true, the job is postponed, and the step must be parked. */
   hasLeftBranchIn(step: Scope): boolean {
     return this.missedHandlers.wasMissedInside(step);

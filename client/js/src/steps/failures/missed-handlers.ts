@@ -21,6 +21,8 @@ export class MissedHandlers {
   private readonly expected = new Map<string, Scope>();
   /** The steps whose error has lacked a field that the job has read. */
   private readonly incomplete = new Set<Scope>();
+  /** The steps whose replayed error is known to fail `instanceof` with its own class. */
+  private readonly classless = new Set<Scope>();
 
   constructor(
     private readonly run: Run,
@@ -34,6 +36,11 @@ export class MissedHandlers {
     return this.expected.size > 0;
   }
 
+  /** Like `expectsCalls`, but only after an error that a handler for its class has certainly missed. */
+  get expectsCallsAfterMiss(): boolean {
+    return this.classless.size > 0 && [...this.expected.values()].some((step) => this.classless.has(step));
+  }
+
   /** The error that this call of the step throws. */
   rebuild(step: Scope, entry: Entry<"failure">, callNumber: number): unknown {
     const { next, error: copy } = entry.result;
@@ -41,6 +48,7 @@ export class MissedHandlers {
       if (!this.entries.wasCalledAfter(name, callNumber)) this.expected.set(name, step);
     };
     if (copy.failsOwnInstanceCheck) [next, ...this.uncalledAfter(step, entry)].forEach(expect);
+    if (copy.failsOwnInstanceCheck || copy.hasLostClass) this.classless.add(step);
     return rebuiltError(copy, {
       onLostProperty: (path) => {
         throw this.onLostProperty(step, path);

@@ -110,8 +110,6 @@ export class Run {
       this.lastRefusal = { error, returnedCount: this.order.returnedCount };
       if (isMistake) this.mistake ??= error;
     };
-    this.root.sendMemory = () =>
-      this.isOver || this.hasHandlerEnded || this.suspension ? undefined : (this.sent ??= owner.rememberSends());
     this.root.onCrash = (error) =>
       this.log.error(`${owner.label} has started code whose unhandled error ends the process: ${errorSummary(error)}`);
   }
@@ -187,7 +185,11 @@ export class Run {
     const { handler, hooks, timeLimitMs } = this.settings;
     const { message } = this.owner;
     const timeLimit = timeLimitMs < Infinity ? after(timeLimitMs, () => this.exceedTimeLimit()) : undefined;
-    const runHandler = (scope: Scope) => this.runPhase((this.handlerScope = scope), () => handler(message));
+    const runHandler = (scope: Scope) => {
+      this.handlerScope = scope;
+      scope.sendMemory = () => this.sendMemory;
+      return this.runPhase(scope, () => handler(message));
+    };
     // Hooks see the end of the function only after its steps have ended, and may have steps of their own.
     const runHooks = () => hooks.runJob(message, () => runHandler(new Scope("phase", "", this.callerScope)));
     let hasReturned = false;
@@ -361,6 +363,11 @@ export class Run {
     if (!op || !this.emitter) return undefined;
     this.emitter.sender.setComplete(op === "queue.ack");
     return this.flushStream();
+  }
+
+  private get sendMemory(): SentRecords | undefined {
+    if (this.isOver || this.hasHandlerEnded || this.suspension) return undefined;
+    return (this.sent ??= this.owner.rememberSends());
   }
 
   private get timeLimitMarginMs(): number {

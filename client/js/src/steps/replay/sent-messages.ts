@@ -12,33 +12,30 @@ import { asSimpulError } from "../../common/errors";
 import type { Send, SendMemory, SendReply } from "../../common/send-memory";
 import type { Run } from "../lifecycle/run";
 import type { Journal } from "../storage/journal";
-import type { Misfits } from "./misfits";
+import type { Steps } from "../steps";
+import { DIGEST_CHARS, EarlierReplies, type Replies } from "./earlier-replies";
 
-/** By the digest of a message, followed by its occurrence unless it is the first. Null voids an earlier reply. */
-type Replies = Record<string, SendReply | null>;
 type Perform = Parameters<SendMemory["once"]>[1];
-
-interface Entry {
-  key: string;
-  reply: SendReply;
-}
+/** Undefined stands for a reply that is not remembered. */
+type Outcome = (SendReply | undefined)[] | "stopped";
 
 export const RECORDS_BYTES_MAX = 512 * 1024;
-const DIGEST_CHARS = 11;
 const KEY_OVERHEAD_BYTES = '"":,'.length;
 const TOO_MANY =
   "an earlier run has sent more messages outside of steps than its journal can remember, so this run may repeat some. " +
   "Send them inside a step, or give each an id. Either sends the forgotten ones of this job again";
 
 export class SentMessages implements SendMemory {
+  private readonly run: Run;
+  private readonly journal: Journal;
+  private readonly earlier: EarlierReplies;
   /** Whether the records of all earlier runs are known. */
   private isLoaded: boolean;
   private loading: Promise<void> | undefined;
-  /** By digest, the replies of earlier runs that this one has not returned yet. The next is the last of its list. */
-  private readonly earlier = new Map<string, Entry[]>();
-  private areEarlierIncomplete = false;
   private readonly occurrences = new Map<string, number>();
   private readonly keysOfJobs = new Map<string, string>();
+  /** For the jobs that earlier runs have enqueued. */
+  private readonly resends = new Map<string, NonNullable<Send["resend"]>>();
   private unstored: Replies = {};
   private unstoredBytes = 0;
   /** What is stored instead of `unstored` if the run fails before its next call. */
@@ -46,40 +43,30 @@ export class SentMessages implements SendMemory {
   private readonly inFlight = new Set<Promise<unknown>>();
   private storing: Promise<void> | undefined;
 
-  constructor(
-    private readonly run: Run,
-    private readonly journal: Journal,
-    private readonly misfits: Misfits,
-  ) {
-    this.isLoaded = !run.owner.hasJournal;
+  constructor(private readonly steps: Steps) {
+    this.run = steps.run;
+    this.journal = steps.journal;
+    this.earlier = new EarlierReplies(steps.progress);
+    this.isLoaded = !this.run.owner.hasJournal;
   }
 
   async once(sends: Send[], perform: Perform): Promise<(SendReply | undefined)[]> {
-    const digests = sends.map(({ identity }) => digestOf(identity));
-    if (!this.isLoaded) await (this.loading ??= this.load());
-    const earlier = digests.map((digest) => this.earlier.get(digest)?.pop());
-    const missing = [...sends.keys()].filter((position) => !earlier[position]);
-    if (this.areEarlierIncomplete && missing.some((position) => !sends[position]!.hasOwnId)) {
-      this.misfits.postpone(new Error(TOO_MANY), "Nobody can know what it has sent");
-      return await this.run.park(this.run.callerScope);
-    }
-    const replies = earlier.map((entry, position) => entry && this.onReply(sends[position]!, entry));
-    if (missing.length === 0) return replies;
-
-    const sending = perform(missing).then((performed) => {
-      missing.forEach((position, at) => {
-        const reply = (replies[position] = performed[at]);
-        if (reply !== undefined) this.remember(sends[position]!, digests[position]!, reply);
-      });
-    });
+    const sending = this.sendMissing(sends, perform);
     this.inFlight.add(sending);
-    await sending.finally(() => this.inFlight.delete(sending));
-    return replies;
+    const outcome = await sending.finally(() => this.inFlight.delete(sending));
+    if (outcome !== "stopped") return outcome;
+    // Parked like a step, so that a limiter gets its place back when the run is over.
+    return (await this.run.startStepCall(() => this.run.park(this.run.callerScope))) as never;
   }
 
   onJobLost(topic: string, id: string): void {
-    const key = this.keysOfJobs.get(`${topic}\n${id}`);
+    const key = this.keysOfJobs.get(addressOf(topic, id));
     if (key !== undefined) (this.afterFailure ??= {})[key] = null;
+  }
+
+  resend(topic: string, id: string): Promise<unknown> | undefined {
+    const resend = this.resends.get(addressOf(topic, id));
+    return resend?.(id);
   }
 
   /** Await this before each call of the job, and before a suspension. Undefined if there is nothing to wait for. */
@@ -103,6 +90,41 @@ export class SentMessages implements SendMemory {
     if (this.afterFailure) await this.journal.storeSent(this.afterFailure).catch(() => {});
   }
 
+  private async sendMissing(sends: Send[], perform: Perform): Promise<Outcome> {
+    const { run } = this;
+    // The worker of a dead-letter topic gets the journal of the dead job, but sends messages of its own.
+    const sender = "dead-topic" in run.owner.message.headers ? "dead letter" : "";
+    const digests = sends.map(({ identity }) => digestOf(sender + identity));
+    if (!this.isLoaded) await (this.loading ??= this.load());
+    if (!this.isLoaded) return "stopped";
+    const replies = sends.map((send, position) => this.earlierReply(send, digests[position]!));
+    const missing = [...sends.keys()].filter((position) => replies[position] === undefined);
+    if (missing.length === 0) return replies;
+
+    if (this.earlier.mayLackReply() && missing.some((position) => !sends[position]!.hasOwnId)) {
+      this.steps.misfits.postpone(new Error(TOO_MANY), "Nobody can know what it has sent");
+    }
+    const checking = this.steps.caughtFailures.checkBranchOfSend(run.callerScope);
+    if (checking) await checking;
+    if (run.misfit) return "stopped";
+
+    const performed = await perform(missing);
+    missing.forEach((position, at) => {
+      const reply = (replies[position] = performed[at]);
+      if (reply !== undefined) this.remember(sends[position]!, digests[position]!, reply);
+    });
+    return replies;
+  }
+
+  private earlierReply(send: Send, digest: string): SendReply | undefined {
+    const earlier = this.earlier.take(digest);
+    if (!earlier) return undefined;
+    const job = jobIn(send, earlier.reply);
+    if (job) this.keysOfJobs.set(job, earlier.key);
+    if (job) this.resends.set(job, send.resend!);
+    return earlier.reply;
+  }
+
   private untilSettled(): Promise<unknown> {
     return Promise.allSettled([this.storing, ...this.inFlight]);
   }
@@ -117,28 +139,22 @@ export class SentMessages implements SendMemory {
 
   private remember(send: Send, digest: string, reply: SendReply): void {
     if (this.unstoredBytes >= RECORDS_BYTES_MAX) return;
-    const occurrence = (this.occurrences.get(digest) ?? 0) + 1;
+    const occurrence = (this.occurrences.get(digest) ?? this.earlier.occurrencesOf(digest)) + 1;
     const key = occurrence === 1 ? digest : `${digest}${occurrence}`;
     this.occurrences.set(digest, occurrence);
-    this.unstored[key] = this.onReply(send, { key, reply });
+    this.unstored[key] = reply;
     this.unstoredBytes += key.length + Buffer.byteLength(JSON.stringify(reply)) + KEY_OVERHEAD_BYTES;
     if (send.outlastsFailure) (this.afterFailure ??= {})[key] = reply;
+    const job = jobIn(send, reply);
+    if (job) this.keysOfJobs.set(job, key);
   }
 
-  private onReply({ topic }: Send, { key, reply }: Entry): SendReply {
-    if (typeof reply !== "boolean")
-      this.keysOfJobs.set(`${topic}\n${typeof reply === "string" ? reply : reply[0]}`, key);
-    return reply;
-  }
-
+  /** Postpones the job instead if a nearly full Redis does not show the journal. */
   private async load(): Promise<void> {
     const { run, journal } = this;
     try {
       const postponeMs = await journal.load();
-      if (postponeMs) {
-        run.suspend({ postponeMs });
-        await run.park(run.callerScope);
-      }
+      if (postponeMs) return run.suspend({ postponeMs });
     } catch (error) {
       // A job that has acknowledged its message itself, or has not awaited this send, has no replay.
       const { code, retry } = asSimpulError(error);
@@ -146,21 +162,18 @@ export class SentMessages implements SendMemory {
       this.loading = undefined;
       if (mayRunAgain) throw error;
     }
-    this.onLoaded(journal.sentRecords as (Replies | null)[]);
-  }
-
-  private onLoaded(records: (Replies | null)[]): void {
-    const replies = new Map(records.flatMap((record) => Object.entries(record ?? {})));
-    for (const [key, reply] of [...replies].reverse()) {
-      const digest = key.slice(0, DIGEST_CHARS);
-      const occurrence = Number(key.slice(DIGEST_CHARS) || 1);
-      this.occurrences.set(digest, Math.max(this.occurrences.get(digest) ?? 0, occurrence));
-      if (!this.earlier.has(digest)) this.earlier.set(digest, []);
-      if (reply !== null) this.earlier.get(digest)!.push({ key, reply });
-    }
-    this.areEarlierIncomplete = records.includes(null);
+    this.earlier.onLoaded(journal.sent);
     this.isLoaded = true;
   }
+}
+
+/** The address of the job that a message has become. Undefined for a signal. */
+function jobIn({ topic }: Send, reply: SendReply): string | undefined {
+  return typeof reply === "boolean" ? undefined : addressOf(topic!, typeof reply === "string" ? reply : reply[0]);
+}
+
+function addressOf(topic: string, id: string): string {
+  return `${topic}\n${id}`;
 }
 
 function digestOf(identity: string): string {

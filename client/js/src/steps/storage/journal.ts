@@ -82,7 +82,7 @@ export class Journal {
   /** Whether an earlier run has stored a nested step, or the ending of a step. */
   hasNestedSteps = false;
   /** The replies to what earlier runs have sent outside of steps. */
-  sentRecords: unknown[] = [];
+  sent: Schemas["SentRecord"][] = [];
   readonly backlog = new Backlog();
   readonly notes = new StepNotes();
   private readonly steps = new Map<string, StoredStep>();
@@ -397,7 +397,7 @@ export class Journal {
       this.backlog.onLoaded(response);
       this.size.onLoaded(response);
       this.loadedAtMs = now_ms;
-      this.sentRecords = response.sent?.map(({ replies }) => replies) ?? [];
+      this.sent = response.sent ?? [];
       this.isScoped = response.scoped ?? false;
       this.earlierCleanups = cleanups;
       this.heldCleanups = cleanups.filter(({ message }) => message).map(({ name }) => name);

@@ -1,5 +1,6 @@
 /** The request that suspends a job, which ends its delivery unless one of its open calls is over. */
 
+import { now } from "../../common/clock";
 import type { Logger } from "../../common/log";
 import type { Journal, OpenCall, Pause, Step } from "../storage/journal";
 import type { Run } from "../lifecycle/run";
@@ -8,6 +9,8 @@ export const TIME_LIMIT_SHARE = 0.1;
 
 export class Suspender {
   private hasEndedCall = false;
+  /** Until when messages delay the suspension. Code that nobody awaits may send them without end. */
+  private sendsEndAt: number | undefined;
 
   constructor(
     private readonly run: Run,
@@ -15,11 +18,18 @@ export class Suspender {
     private readonly log: Logger,
   ) {}
 
-  /** Returns the outcome of one of the run's open `pauses`, which include `first`. Otherwise it suspends the run. */
+  /**
+   * Returns the outcome of one of the run's open `pauses`, which include `first`. Otherwise it suspends the run, unless
+   * a branch has just sent a message, and may go on to further calls.
+   */
   async suspend(first: Pause, pauses: Pause[], prefer: string | undefined): Promise<Step | undefined> {
     await this.run.lostRaces?.storeSuspicions();
     const remembering = this.run.sent?.store();
-    if (remembering) await remembering;
+    if (remembering) {
+      await remembering;
+      this.sendsEndAt ??= now() + this.run.harmlessWaitMs;
+      if (now() < this.sendsEndAt) return undefined;
+    }
     if (this.needsNewRun(pauses)) {
       this.run.requeue();
       return undefined;
