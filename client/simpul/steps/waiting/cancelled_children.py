@@ -99,6 +99,20 @@ class CancelledChildren:
                 yield from self._stop_all(call, on_ended)
             yield from self._run.resume(call)
 
+    def before_result(self, step: Activity, on_ended: Callable[[Step], None]) -> Flow[None]:
+        """Cancels the children of the calls that a step has cancelled, because a replay skips the step's function.
+
+        It does not wait for them, since a suspension would repeat that function. The job's next new call does.
+        """
+        if not (self._in_progress or self._cancelled):
+            return
+        for call in [call for call in self._in_progress.copy() if step in call.parents]:
+            if self._is_being_cancelled(call):
+                yield Wait(self._run.waiters, partial(self._has_ended, call), self._run.brief_wait_s)
+        for call in [call for call in self._cancelled.copy().values() if step in call.parents]:
+            yield Wait(self._run.waiters, partial(self._has_no_request_in_flight, call))
+            yield from self._cancel([call.name], step, on_ended)
+
     def _await_cancellations(self, call: Activity, *, is_new: bool) -> Flow[None]:
         """The loser of a race gets its cancellation some event-loop iterations after the winner's branch has gone on.
         And a loop that polls may make its new sleep just before it resumes the children.
@@ -145,6 +159,13 @@ class CancelledChildren:
 
     def _stop(self, names: list[str], call: Activity, on_ended: Callable[[Step], None]) -> Flow[None]:
         """Cancels the children of all these steps, and then waits for those of one."""
+        if unfinished := (yield from self._cancel(names, call, on_ended)):
+            yield from self._open_calls.await_children(*unfinished[0])
+
+    def _cancel(
+        self, names: list[str], call: Activity, on_ended: Callable[[Step], None]
+    ) -> Flow[list[tuple[Activity, int | None]]]:
+        """Returns the steps whose children have not ended, each with the time until their next check."""
         unfinished = []
         for name in names:
             stored = self._journal.open_steps.get(name)
@@ -159,8 +180,7 @@ class CancelledChildren:
                 unfinished.append((step, progress.check_in_ms))
             else:
                 on_ended(progress.step)
-        if unfinished:
-            yield from self._open_calls.await_children(*unfinished[0])
+        return unfinished
 
     def _send_cancel(self, step: Activity, children: Children) -> Flow[ChildrenProgress]:
         request = ChildrenRequest(

@@ -102,6 +102,34 @@ def test_call_with_the_same_name_resumes_the_wait(async_app: App, is_sleep_first
     assert (job.result(0), app.effects) == (["book flight", 2], ["book flight"])
 
 
+@pytest.mark.parametrize("retries", [False, True])
+@pytest.mark.parametrize("way", ["race", "task group"])
+def test_child_that_a_step_has_cancelled_is_stopped_although_the_retry_skips_that_step(
+    async_app: App, way: str, retries: bool
+) -> None:
+    app, book = async_app, booking_task(async_app)
+    outages = [ConnectionError()]
+
+    async def book_in_time() -> None:
+        if way == "race":
+            await race(app.job.child("flight", book.call("flight")), app.job.sleep("deadline", HOUR_S))
+            return
+        async with asyncio.TaskGroup() as group:
+            flight = group.create_task(app.job.child("flight", book.call("flight")))
+            await app.job.sleep("deadline", HOUR_S)
+            flight.cancel()
+
+    async def program() -> None:
+        await (app.job.retrying(2) if retries else app.job).step("book", book_in_time)
+        if outages:
+            raise outages.pop()
+        await refund_and_wait(app)
+
+    job = app.start(program)
+    app.pass_hours(4)
+    assert (job.status().state, app.effects) == ("done", ["free flight", "refund"])
+
+
 def test_call_after_the_children_were_stopped_raises_job_failed_in_each_run(async_app: App) -> None:
     app, book = async_app, booking_task(async_app)
 
