@@ -62,3 +62,10 @@ def test_copy_has_the_password_of_an_address():
 def test_subclass_with_its_own_arguments_keeps_its_attributes():
     copy = copy_of(ShopClient("tea"))
     assert (type(copy), copy.shop, copy._timeout_s) == (ShopClient, "tea", 7)
+
+
+def test_copy_of_a_topic_sends_the_settings_that_its_client_has_not_sent_yet(urls, name):
+    topic = Simpul(urls, timeout=60).topic(name(), max_deliveries=3)
+    copy = copy_of(topic)  # as for the process of a pool, whose parent never publishes
+    copy.publish(1)
+    assert Simpul(urls, timeout=60).topic(topic.name).status().settings["max_deliveries"] == 3

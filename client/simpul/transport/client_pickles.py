@@ -1,7 +1,8 @@
 """The pickle of a client, which is also part of that of a topic, a job and a message.
 
 It is a call of the constructor, and names no internal class. So it opens in other releases too, as a session must
-during a rolling deploy. The `before_publish` hooks are its only state, because they decide a message's headers.
+during a rolling deploy. Its only state is what a publish in another process needs: the `before_publish` hooks, and the
+named settings of topics that the client has not sent yet.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ from typing import Any, SupportsIndex
 from urllib.parse import quote
 
 _HOOKS = "_pickled_hooks"
+_SETTINGS = "_pickled_settings"
 _BEARER = "Bearer "
 _LAZY_ATTRIBUTES = ("_process_state", "_processes", "_fail_open")
 """Those that a constructor does not replace."""
@@ -24,26 +26,30 @@ class PicklesItsArguments:
     __slots__ = ()
 
     _fail_fast: bool
-    before_publish: Callable[[Any], Any]
 
     def __reduce_ex__(self, protocol: SupportsIndex) -> str | tuple[Any, ...]:
         kind = type(self)
         if kind.__init__ is not _own_constructor(kind):  # a subclass takes arguments that are unknown here
             return super().__reduce_ex__(protocol)
         attributes = {**vars(self), "_fail_fast": self._fail_fast}
-        hooks = _hooks_in(attributes)
-        return partial(kind, **_arguments_in(attributes)), (), {_HOOKS: hooks} if hooks else None
+        state = {_HOOKS: _hooks_in(attributes), _SETTINGS: dict(attributes["_declared"].unsent)}
+        return partial(kind, **_arguments_in(attributes)), (), state
 
     def __setstate__(self, state: dict[str, Any] | tuple[dict[str, Any], dict[str, Any]]) -> None:
-        """Releases up to 0.19.0 pickled all attributes. Their client is built again from the arguments among those."""
+        """Releases up to 0.19.0 pickled all attributes. Their client is built again from the arguments among those.
+
+        If such a release has loaded a pickle of this one and saved it again, the state has both forms.
+        """
         attributes = state[0] | state[1] if isinstance(state, tuple) else state
-        if _HOOKS not in attributes:
+        if "_nodes" in attributes:
             for name, value in attributes.items():
                 if name not in _LAZY_ATTRIBUTES:
                     setattr(self, name, value)
             _own_constructor(type(self))(self, **_arguments_in(attributes))
-        for hook in attributes.get(_HOOKS) or _hooks_in(attributes):
-            self.before_publish(hook)
+        for hook in (*attributes.get(_HOOKS, ()), *_hooks_in(attributes)):
+            vars(self)["_hooks"].add_before_publish(hook)
+        for queue, fields in attributes.get(_SETTINGS, {}).items():
+            vars(self)["_declared"].name_settings(queue, fields)
 
 
 def _own_constructor(kind: type) -> Callable[..., None]:
