@@ -45,7 +45,11 @@ def test_json_is_sent_as_it_is_and_other_text_as_a_string(sp: Simpul, name: Name
 
 
 @pytest.mark.parametrize(
-    "record", ['{"id": NaN}', '{"id": 2,}', '{"id": 2', "{'id': 2}", '[{"id": 2},', '["a", NaN]', "[2, 3,]", "[", "  {"]
+    "record",
+    [
+        *('{"id": NaN}', '{"id": 2,}', '{"id": 2', "{'id': 2}", "  {"),
+        *('[{"id": 2},', '["a", NaN]', "[2, 3,]", "[", "[null, NaN]", "[1e-05, NaN]", "[-Infinity, 1]", "[NaN]"),
+    ],
 )
 def test_broken_record_in_a_file_is_named_before_anything_is_published(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, record: str
