@@ -21,13 +21,18 @@ export class LostReceives {
 
   constructor(private readonly order: { returnedCount: number }) {}
 
-  /** Records a sleep, a wait, or a call of `receive` for `queue`. Returns the same promise, so nothing is delayed. */
-  watch<Outcome>(call: Promise<Outcome>, queue?: string): Promise<Outcome> {
+  /**
+   * Records a sleep, a wait, or a call of `receive` for `queue`. Await the result instead of `call`, because a second
+   * listener would cut the trace that `awaiters.ts` reads.
+   */
+  async watch<Outcome>(call: Promise<Outcome>, queue?: string): Promise<Outcome> {
     const wait: OpenWait = { queue, position: this.order.returnedCount, state: "open" };
     if (queue !== undefined) this.receives.add(wait);
-    const end = () => this.end(wait);
-    call.then(end, end);
-    return call;
+    try {
+      return await call;
+    } finally {
+      this.end(wait);
+    }
   }
 
   /** Throws TypeError if the loser of a race would take the signal that a new call waits for. */
