@@ -93,10 +93,20 @@ export class BulkBuffer extends DeliveryBuffer {
   override addReruns(deliveries: Delivery[]): void {
     const mixedHeader = deliveries[0] && this.calls.get(deliveries[0])?.mixedHeader;
     if (mixedHeader === undefined) return super.addReruns(deliveries);
-    this.groupingHeaders.add(mixedHeader);
+    this.groupBy(mixedHeader);
     for (const delivery of deliveries) delivery.hasStarted = false;
     this.deliveries.unshift(...deliveries);
     this.lingersUntil = now(); // they have already lingered
+  }
+
+  private groupBy(header: string): void {
+    if (this.groupingHeaders.has(header)) return;
+    this.groupingHeaders.add(header);
+    this.requests.log.info(
+      `A hook reads the header "${header}", so each list of the bulk worker of ${this.requests.source.topic} now has ` +
+        "one value of it. If the function reads that header from each message, let the hook skip this topic, and " +
+        "lists stay long.",
+    );
   }
 
   /** Removes those of the first `count` deliveries that agree with the first in the grouping headers. */

@@ -8,6 +8,7 @@ Once a hook has needed a header in which they differed, each call has messages w
 from __future__ import annotations
 
 import asyncio
+import logging
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterator, Sequence
 from typing import TypeVar
@@ -21,6 +22,7 @@ from simpul.worker.pipeline.handler_pool import HandlerPool, MakePool, Owner
 from simpul.worker.registration import BulkOptions, RegisteredWorker
 
 Member = TypeVar("Member", bound=Attempt)
+_log = logging.getLogger("simpul")
 
 
 def must_rerun_alone(member: Attempt, call: Attempt, outcome: Outcome) -> bool:
@@ -164,6 +166,12 @@ class BulkPool(HandlerPool):
     def _group_by(self, header: str) -> None:
         if header not in self._grouping_headers:
             self._grouping_headers.append(header)
+            _log.info(
+                "A hook reads the header %r, so each list of the bulk worker of %s now has one value of it. If the "
+                "function reads that header from each message, let the hook skip this topic, and lists stay long.",
+                header,
+                self._worker.topic.name,
+            )
 
     def abandoned(self, call: Delivery, failure: Failure, thread_ended: asyncio.Event) -> None:
         self.give_up(call, failure)

@@ -354,16 +354,18 @@ def tenant_despite_errors(headers):
 @pytest.mark.each_value
 async def test_hook_that_reads_a_header_gets_lists_with_one_value_of_it(rows, client, caplog, tenant_in):
     tenant, seen = ContextVar("tenant"), []
+    tracing_headers = "traceparent", "request_id", "X-Correlation-ID", "b3", "X-Amzn-Trace-Id"
 
     @client.around_job
     @contextmanager
     def as_tenant(job):
-        job.headers.get("traceparent")
+        for tracing_header in tracing_headers:
+            job.headers.get(tracing_header)
         tenant.set(tenant_in(job.headers))
         yield
 
     for index, name in enumerate(["a", "b", "a", None, "b"]):
-        rows.topic.publish(index, headers={"traceparent": str(index)} | ({"tenant": name} if name else {}))
+        rows.topic.publish(index, headers=dict.fromkeys(tracing_headers, str(index)) | ({"tenant": name} if name else {}))
     await rows.handle_all(lambda _: seen.append(tenant.get()), client=client, max=5)
     assert (seen, rows.calls) == (["a", "b", "nobody"], [[0, 2], [1, 4], [3]])
     assert not [record for record in caplog.records if record.levelno >= logging.WARNING]
