@@ -579,15 +579,6 @@ class ExpiresBeforeDue(SimpulError):
     lifetime_ms: int
 
 
-class RefundTooLate(SimpulError):
-    """Refund comes too late."""
-
-    code = "refund_too_late"
-    status = 409
-    retry = "no"
-    key: str
-
-
 class SubscriptionUnknown(SimpulError):
     """Subscription not found."""
 
@@ -1395,7 +1386,6 @@ BY_CODE: dict[str, type[SimpulError]] = {
     "topic_has_consumers": TopicHasConsumers,
     "subscription_required": SubscriptionRequired,
     "expires_before_due": ExpiresBeforeDue,
-    "refund_too_late": RefundTooLate,
     "subscription_unknown": SubscriptionUnknown,
     "subscriptions_full": SubscriptionsFull,
     "topic_unknown": TopicUnknown,

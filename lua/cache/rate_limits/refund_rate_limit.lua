@@ -10,7 +10,6 @@
 --   keep_ms: how long outcomes are kept, ms; it is needed without a request id, too
 -- Replies:
 --   OK applied: the part of the change that was made
---   REFUND_TOO_LATE: refused: the admission still counts, but it is older than keep_ms
 -- Complexity: O(1): a log has about 50 entries at most
 
 -- A retry of an admission gets the stored outcome, and counts nothing. After a refund, it would pass the limit for free.
@@ -24,9 +23,6 @@ if early_reply then
 end
 local per_ms, admitted_ms, change = tonumber(ARGV.per_ms), tonumber(ARGV.admitted_ms), tonumber(ARGV.change)
 local applied, outcome_ms = Correction.apply(KEYS.fence, KEYS.rate_window, per_ms, admitted_ms, change, tonumber(ARGV.keep_ms))
-if not applied then
-  return { REFUND_TOO_LATE }
-end
 if applied < 0 then
   Admission.forget(KEYS[FIRST.other_outcome], admitted_ms)
 end

@@ -84,13 +84,13 @@ def test_correction_takes_any_cost_that_the_admission_takes(sp, name, estimate, 
 
 
 def aged(receipt):
-    """The receipt that the same call would have got 11 minutes earlier."""
+    """The receipt that the same call would have got 61 minutes earlier."""
     fields = json.loads(receipt)
-    return json.dumps(fields | {"admitted_ms": fields["admitted_ms"] - 660_000})
+    return json.dumps(fields | {"admitted_ms": fields["admitted_ms"] - 3_660_000})
 
 
-@pytest.mark.parametrize(("is_late", "cost", "applied"), [(True, 500, 100), (False, 100, -300)])
-async def test_late_correction_counts_a_higher_cost(client, name, *, is_late, cost, applied):
+@pytest.mark.parametrize(("is_late", "cost", "applied"), [(True, 100, 0), (True, 500, 100), (False, 100, -300)])
+async def test_late_correction_counts_a_higher_cost_and_refunds_nothing(client, name, *, is_late, cost, applied):
     receipt = (await done(client.rate_limit(name(), limit=1000, per=DAY_S, cost=400))).receipt
     assert await done(client.correct_rate_limit(aged(receipt) if is_late else receipt, cost=cost)) == applied
 
@@ -160,8 +160,8 @@ def test_typescript_corrects_costs_and_shares_receipts_with_python(sp, name, url
           await assert.rejects(sp.correctRateLimit(receipt, options), message);
         }
         const late = JSON.parse((await sp.rateLimit(`${key} late`, { limit: 10, perMs, cost: 5 })).receipt);
-        late.admitted_ms -= 660_000;
-        await assert.rejects(sp.correctRateLimit(JSON.stringify(late), { cost: 1 }), { code: "refund_too_late" });
+        late.admitted_ms -= 3_660_000;
+        assert.equal(await sp.correctRateLimit(JSON.stringify(late), { cost: 1 }), 0);
         for (const name of [null, new Date(0)]) {
           const { receipt } = await sp.rateLimits(`${key} names`, [{ limit: 10, perMs, name }]);
           assert.equal(await sp.correctRateLimit(receipt, { cost: 0, name }), -1);

@@ -8,13 +8,7 @@ import { currentScope, type Scope } from "./scope";
 import { shared } from "./shared";
 
 /** The refusals of nodes that say that only other code can make a call succeed. */
-const CODES: unknown[] = [
-  "expires_before_due",
-  "refund_too_late",
-  "signal_mismatch",
-  "subscription_required",
-  "topic_has_consumers",
-];
+const CODES: unknown[] = ["expires_before_due", "signal_mismatch", "subscription_required", "topic_has_consumers"];
 
 const refusals = shared("refusals", () => new WeakSet<object>());
 

@@ -9,10 +9,10 @@ from simpul.common.exceptions.error_chain import error_chain
 from simpul.common.exceptions.misfit_errors import is_marked_as_misfit
 from simpul.common.payload.notes import is_value_refusal
 from simpul.common.payload.value_changed import ValueChanged
-from simpul.errors import ExpiresBeforeDue, RefundTooLate, SignalMismatch, SubscriptionRequired, TopicHasConsumers
+from simpul.errors import ExpiresBeforeDue, SignalMismatch, SubscriptionRequired, TopicHasConsumers
 from simpul.queue.failure import Reject, described, stored_failure_in
 
-_REFUSALS_OF_NODES = (ExpiresBeforeDue, RefundTooLate, SignalMismatch, SubscriptionRequired, TopicHasConsumers)
+_REFUSALS_OF_NODES = (ExpiresBeforeDue, SignalMismatch, SubscriptionRequired, TopicHasConsumers)
 
 
 def refusal_in(error: BaseException | None) -> BaseException | None:

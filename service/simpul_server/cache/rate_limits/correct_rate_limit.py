@@ -13,7 +13,7 @@ from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.rate_limits.rate_limit import ADMISSION_BYTES, EXAMPLE_ADMITTED_MS, place_of_count
-from simpul_server.error_registry import FieldMissing, RefundTooLate, RequestIdReused
+from simpul_server.error_registry import FieldMissing, RequestIdReused
 from simpul_server.limits import PER_MS_MAX, RATE_MAX
 from simpul_server.store.scripts.script_call import Script
 
@@ -46,7 +46,7 @@ class RateLimitCorrected(msgspec.Struct):
     """How the count has changed."""
 
     applied: int
-    """The part of `change` that was made; 0 for a refund of a cost that no longer counts."""
+    """The part of `change` that was made; 0 for a refund that comes too late."""
 
 
 @operation(
@@ -54,7 +54,6 @@ class RateLimitCorrected(msgspec.Struct):
     name="correctRateLimit",
     memory=BEGUN,
     needs=(Need("cache:write", "key"),),
-    errors=(RefundTooLate,),
     examples=(
         Example(
             {"key": "model", "per_ms": 60_000, "admitted_ms": EXAMPLE_ADMITTED_MS, "change": 50, "request_id": "fix-7"},
@@ -87,8 +86,6 @@ async def correct_rate_limit(
     )
     if reply.code == "request_id_reused":
         raise RequestIdReused(request_id=request.request_id)
-    if reply.code == "refund_too_late":
-        raise RefundTooLate(key=request.key)
     memory = caches.scripts.memory_limit(place.partition)
     if memory.points_above is not None:
         memory.meter.count(ADMISSION_BYTES)

@@ -21,7 +21,7 @@ def admit(run, cost):
 
 def correct(run, admitted_ms, change, **more):
     reply = run.call("cache.correct_rate_limit", "a", per_ms=HOUR_MS, admitted_ms=admitted_ms, change=change, **more)
-    return reply.fields[0] if reply.fields else reply.code
+    return reply.fields[0]
 
 
 def remaining(run):
@@ -43,10 +43,10 @@ def test_refund_of_a_reservation_counts_once_whenever_it_is_repeated(run):
     admit(run, LIMIT)
     reserved_ms = admit(run, 900)
     results = []
-    for passed_ms in (0, HOUR_MS, KEEP_MS - 100, 2_000):
+    for passed_ms in (0, HOUR_MS, KEEP_MS + 2_000):
         run.advance_clock(passed_ms)
         results.append(correct(run, reserved_ms, -100, request_id="r"))
-    assert (results, remaining(run)) == ([-100, -100, -100, "refund_too_late"], 200)
+    assert (results, remaining(run)) == ([-100, -100, -100], 200)
 
 
 def test_charge_counts_without_a_log_above_the_limit_and_above_maxmemory(run):
