@@ -32,11 +32,12 @@ class Entry(NamedTuple):
 
 class EarlierReplies:
     def __init__(self, places: BranchPlaces, reached: ReachedCalls) -> None:
+        self.occurrences: dict[str, int] = {}
+        """By digest, the last occurrence that a record has."""
         self._places = places
         self._reached = reached
         self._unused: dict[str, list[Entry]] = defaultdict(list)
         """By digest, the replies that this run has not returned yet, oldest first."""
-        self._occurrences: dict[str, int] = {}
         self._steps_before_gap: int | None = None
         """Of the record which says that replies are missing for lack of room."""
         self._calls_left: list[str] = []
@@ -52,13 +53,10 @@ class EarlierReplies:
                 entries.update((key, Entry(key, reply, record.steps_before)) for key, reply in replies.items())
         for key, entry in entries.items():
             digest, occurrence = key[:DIGEST_CHARS], int(key[DIGEST_CHARS:] or 1)
-            self._occurrences[digest] = max(self.occurrences_of(digest), occurrence)
+            self.occurrences[digest] = max(self.occurrences.get(digest, 0), occurrence)
             if entry.reply is not None:
                 self._unused[digest].append(entry)
         self._calls_left = [step.name for step in stored.steps if not step.nested]
-
-    def occurrences_of(self, digest: str) -> int:
-        return self._occurrences.get(digest, 0)
 
     def take(self, digest: str) -> Entry | None:
         entries = self._unused.get(digest)

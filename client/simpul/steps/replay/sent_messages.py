@@ -10,7 +10,6 @@ from __future__ import annotations
 import hashlib
 import threading
 from base64 import urlsafe_b64encode
-from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress
 
@@ -46,17 +45,21 @@ def digest_of(*content: object) -> str:
 
 
 class SentMessages:
-    def __init__(self, run: Run, writer: StepWriter, earlier: EarlierReplies) -> None:
-        self.is_loaded = not run.attempt.message._delivery.has_journal
+    """Every job that publishes needs one, so it works without the other parts of `Steps`."""
+
+    def __init__(self, run: Run) -> None:
+        self.has_journal = bool(run.attempt.message._delivery.has_journal)
+        """Whether the job had one when it was delivered."""
+        self.is_loaded = not self.has_journal
         """Whether the records of all earlier runs are known."""
         self.replayed: dict[JobAddress, OutgoingMessage] = {}
         """The messages that this run has not published, because an earlier one has."""
         self._run = run
-        self._writer = writer
         self._lock = threading.Lock()
-        self._earlier = earlier
-        self._occurrences = Counter[str]()
-        """By digest, how many messages this run has added."""
+        self._earlier: EarlierReplies | None = None
+        """None if the job has no journal, or until that is loaded."""
+        self._occurrences: dict[str, int] = {}
+        """By digest, the last occurrence in any run."""
         self._keys_of_jobs: dict[JobAddress, str] = {}
         self._unstored: dict[str, Reply] = {}
         self._unstored_bytes = 0
@@ -71,20 +74,21 @@ class SentMessages:
 
     # -- earlier runs
 
-    def on_loaded(self, stored: RunJournal) -> None:
+    def on_loaded(self, stored: RunJournal, earlier: EarlierReplies) -> None:
         with self._lock:
             if not self.is_loaded:
-                self._earlier.on_loaded(stored)
+                earlier.on_loaded(stored)
+                self._earlier, self._occurrences = earlier, earlier.occurrences.copy()
                 self.is_loaded = True
 
-    def load(self, load_journal: Flow[None] | None) -> Flow[None]:
+    def load(self, load_journal: Flow[None] | None, earlier: EarlierReplies) -> Flow[None]:
         """A blocking call cannot await an async worker's `load_journal`, so it reads the records through its client."""
         try:
             if load_journal is not None:
                 yield from load_journal
             else:
                 reply = yield call(journal_request(self._run.attempt))
-                self.on_loaded(msgspec.json.decode(reply.body, type=RunJournal))
+                self.on_loaded(msgspec.json.decode(reply.body, type=RunJournal), earlier)
         except SimpulError as error:
             # A job that has acknowledged its message itself has no replay. Another client may lead to another cluster.
             if error.retry != "no" or (load_journal is not None and isinstance(error, ReceiptExpired)):
@@ -92,6 +96,8 @@ class SentMessages:
 
     def earlier_reply(self, digest: str, *, has_own_id: bool) -> Entry | None:
         """Takes the next reply for such a message. Raises Misfit if nobody can know whether it was sent."""
+        if self._earlier is None:
+            return None
         with self._lock:
             entry = self._earlier.take(digest)
             is_unknown = entry is None and not has_own_id and self._earlier.may_lack_reply()
@@ -117,8 +123,7 @@ class SentMessages:
         with self._lock:
             if self._unstored_bytes >= SENT_RECORDS_BYTES_MAX:
                 return None
-            self._occurrences[digest] += 1
-            occurrence = self._earlier.occurrences_of(digest) + self._occurrences[digest]
+            self._occurrences[digest] = occurrence = self._occurrences.get(digest, 0) + 1
             key = digest if occurrence == 1 else f"{digest}{occurrence}"
             self._unstored[key] = reply
             self._unstored_bytes += len(key) + len(msgspec.json.encode(reply)) + _KEY_OVERHEAD_BYTES
@@ -162,12 +167,13 @@ class SentMessages:
         """The write continues if the caller is cancelled. None records that replies are missing."""
         result = msgspec.Raw(msgspec.json.encode(replies))
         request = StepRequest(name=new_request_id(), result=result, sent=True, **delivery_of(self._run.attempt.message))
+        writer = StepWriter(self._run, positions={})
         outcome: Pending[object] = Pending()
         self._writes_in_flight.add(outcome)
 
         def send() -> Flow[None]:
             try:
-                outcome.set((yield from self._writer.write(call(request), "sent messages cannot be stored")))
+                outcome.set((yield from writer.write(call(request), "sent messages cannot be stored")))
             except BaseException as error:
                 outcome.set(error)
             self._writes_in_flight.discard(outcome)
