@@ -108,7 +108,8 @@ for (const [fault, fail] of Object.entries(FAULTS)) {
       beginOutage();
       return NEVER;
     });
-    await assert.rejects(sp.runWorkers({ burst: true, timeoutMs: 0 }), { code: "not_a_node" });
+    // The code is no_answer if the timeout of a read cuts its last retry short. The message has the cause in both cases.
+    await assert.rejects(sp.runWorkers({ burst: true, timeoutMs: 0 }), /does not respond like a Simpul node/);
   });
 }
 
