@@ -185,18 +185,19 @@ function tenantDespiteErrors(job) {
 for (const [how, tenantOf] of [
   ["reads", (job) => job.headers.tenant ?? "nobody"],
   ["tests for", (job) => ("tenant" in job.headers ? job.headers.tenant : "nobody")],
+  ["uses hasOwn on", (job) => (Object.hasOwn(job.headers, "tenant") ? job.headers.tenant : "nobody")],
   ["catches the errors of", tenantDespiteErrors],
 ]) {
   test(`a hook that ${how} a header gets lists with one value of it, in their first attempt`, async (t) => {
     const { sp, log, topic, start, calls, reaches } = await backlog(t, 0);
-    const headersOf = (tenant, index) => ({ ...(tenant && { tenant }), traceparent: String(index) });
+    const headersOf = (tenant, index) => ({ ...(tenant && { tenant }), traceparent: `${index}`, requestId: `${index}` });
     const tenants = ["a", "b", "a", undefined, "b"];
     await topic.publishMany(
       tenants.map((name, index) => ({ id: `${index}`, data: 1, headers: headersOf(name, index) })),
     );
     const [tenant, seen] = [new AsyncLocalStorage(), []];
     sp.aroundJob((job, run) => {
-      assert.ok(job.headers.traceparent === undefined || job.id === "3");
+      assert.ok((job.headers.traceparent ?? job.headers.requestId) === undefined || job.id === "3");
       return tenant.run(tenantOf(job), run);
     });
     start(([{ attempt }]) => seen.push(`${tenant.getStore()} ${attempt}`), { max: 5 });
@@ -204,6 +205,14 @@ for (const [how, tenantOf] of [
     assert.deepEqual([calls, seen, log.warnings], [["0 2", "1 4", "3"], ["a 1", "b 1", "nobody 1"], []]);
   });
 }
+
+test("the function of a mixed list sees the shared headers as a plain object", async (t) => {
+  const { sp, topic } = await backlog(t, 0);
+  await topic.publishMany(["a", "b"].map((tenant) => ({ data: 1, headers: { tenant, region: "eu" } })));
+  sp.aroundJob((_, run) => run());
+  const headers = await new Promise((resolve) => topic.bulkWorker(() => resolve(currentJob().headers)));
+  assert.deepEqual(structuredClone(headers), { region: "eu" });
+});
 
 test("a bulk worker gets the BigInts of a task's call", async (t) => {
   const { sp, topic } = await backlog(t, 0);

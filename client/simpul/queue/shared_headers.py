@@ -34,7 +34,7 @@ def shared_headers(headers_of_members: Sequence[dict[str, str]]) -> dict[str, st
 
 def with_header_guard(hooks: list[Callable[..., Any]], headers: dict[str, str]) -> list[Callable[..., Any]]:
     """The hooks of a call, between two more that begin and end the guard of its headers."""
-    if hooks and isinstance(headers, _GuardedHeaders):
+    if isinstance(headers, _GuardedHeaders):
         return [headers.begin_guard, *hooks, headers.end_guard]
     return hooks
 
@@ -57,8 +57,9 @@ class _GuardedHeaders(dict[str, str]):
             self._is_guarded = False
 
     @contextmanager
-    def end_guard(self, _job: object) -> Iterator[None]:
+    def end_guard(self, job: Any) -> Iterator[None]:
         self._is_guarded = False
+        job.headers = dict(self)  # YAML and marshal refuse a subclass
         if self._asked_name is not None:  # a hook has caught the error
             raise MixedHeader(self._asked_name)
         yield

@@ -22,32 +22,40 @@ export function guardOf(headers: Headers): SharedHeaders | undefined {
 
 /** @internal */
 export class SharedHeaders {
-  /** What hooks and `currentJob()` see. */
+  /** A plain object. Only hooks get a proxy of it, which `structuredClone` would refuse. */
   readonly headers: Headers;
   /** The header that a hook has asked for, and in which the messages differ. */
   mixedName: string | undefined;
   /** True from the start of the first hook until the function begins. */
   private isGuarded = false;
+  private readonly mixedNames: ReadonlySet<string>;
 
-  constructor(private readonly messages: Message[]) {
+  constructor(messages: Message[]) {
     const isShared = ([name, value]: [string, string]) => messages.every(({ headers }) => headers[name] === value);
-    const shared = Object.fromEntries(Object.entries(messages[0]!.headers).filter(isShared));
-    const isMixed = messages.some(({ headers }) => Object.keys(headers).length > Object.keys(shared).length);
-    this.headers = isMixed ? this.guarded(shared) : shared;
-    if (isMixed) guards.set(this.headers, this);
+    this.headers = Object.fromEntries(Object.entries(messages[0]!.headers).filter(isShared));
+    const names = new Set(messages.flatMap(({ headers }) => Object.keys(headers)));
+    this.mixedNames = new Set(
+      [...names].filter((name) => !Object.hasOwn(this.headers, name) && !TRACING_HEADER.test(name)),
+    );
+    if (this.mixedNames.size > 0) guards.set(this.headers, this);
   }
 
   /** Runs the hooks, which must call `begin` just before the function. */
-  async guard<Result>(runHooks: (begin: () => void) => Promise<Result>): Promise<Result> {
-    this.isGuarded = true;
+  async guard<Result>(job: Message, runHooks: (begin: () => void) => Promise<Result>): Promise<Result> {
+    this.setGuard(job, true);
     try {
       return await runHooks(() => {
-        this.isGuarded = false;
+        this.setGuard(job, false);
         this.requireUnmixed(); // a hook may have caught the error
       });
     } finally {
-      this.isGuarded = false;
+      this.setGuard(job, false);
     }
+  }
+
+  private setGuard(job: Message, isGuarded: boolean): void {
+    this.isGuarded = isGuarded;
+    Object.assign(job, { headers: isGuarded ? this.guarded(this.headers) : this.headers });
   }
 
   private requireUnmixed(): void {
@@ -57,8 +65,8 @@ export class SharedHeaders {
 
   private guarded(shared: Headers): Headers {
     const check = (name: string | symbol) => {
-      if (!this.isGuarded || typeof name !== "string" || name in shared || TRACING_HEADER.test(name)) return;
-      if (this.messages.some(({ headers }) => name in headers)) this.mixedName ??= name;
+      if (!this.isGuarded || typeof name !== "string" || !this.mixedNames.has(name)) return;
+      this.mixedName ??= name;
       this.requireUnmixed();
     };
     return new Proxy(shared, {

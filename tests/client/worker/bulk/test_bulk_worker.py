@@ -365,7 +365,9 @@ async def test_hook_that_reads_a_header_gets_lists_with_one_value_of_it(rows, cl
         yield
 
     for index, name in enumerate(["a", "b", "a", None, "b"]):
-        rows.topic.publish(index, headers=dict.fromkeys(tracing_headers, str(index)) | ({"tenant": name} if name else {}))
+        rows.topic.publish(
+            index, headers=dict.fromkeys(tracing_headers, str(index)) | ({"tenant": name} if name else {})
+        )
     await rows.handle_all(lambda _: seen.append(tenant.get()), client=client, max=5)
     assert (seen, rows.calls) == (["a", "b", "nobody"], [[0, 2], [1, 4], [3]])
     assert not [record for record in caplog.records if record.levelno >= logging.WARNING]
@@ -383,6 +385,14 @@ async def test_each_message_of_a_mixed_list_has_its_own_headers(rows, sp, name):
         rows.topic.publish(1, headers={"tenant": tenant})
     await rows.handle_all(work, max=2)
     assert seen == [None, "a", "b"]
+
+
+async def test_function_of_a_mixed_list_sees_the_shared_headers_as_a_plain_dict(rows):
+    seen = []
+    for tenant in "ab":
+        rows.topic.publish(1, headers={"tenant": tenant, "region": "eu"})
+    await rows.handle_all(lambda _: seen.append(current_job().headers), max=2)
+    assert [(type(headers), headers) for headers in seen] == [(dict, {"region": "eu"})]
 
 
 @pytest.mark.parametrize(
