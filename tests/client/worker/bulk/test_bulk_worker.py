@@ -365,9 +365,8 @@ async def test_hook_that_reads_a_header_gets_lists_with_one_value_of_it(rows, cl
         yield
 
     for index, name in enumerate(["a", "b", "a", None, "b"]):
-        rows.topic.publish(
-            index, headers=dict.fromkeys(tracing_headers, str(index)) | ({"tenant": name} if name else {})
-        )
+        headers = dict.fromkeys(tracing_headers, str(index)) | ({"tenant": name} if name else {})
+        rows.topic.publish(index, headers=headers)
     await rows.handle_all(lambda _: seen.append(tenant.get()), client=client, max=5)
     assert (seen, rows.calls) == (["a", "b", "nobody"], [[0, 2], [1, 4], [3]])
     assert not [record for record in caplog.records if record.levelno >= logging.WARNING]
