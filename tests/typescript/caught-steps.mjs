@@ -363,6 +363,24 @@ for (const [title, call] of Object.entries({
   });
 }
 
+for (const [title, pause] of Object.entries({
+  sleep: (job) => job.sleep("pause", 30),
+  wait: (job) => job.waitFor("pause", { timeoutMs: 30 }).catch(() => {}),
+  receive: (job) => job.receive("pause", { timeoutMs: 30 }).catch(() => {}),
+})) {
+  test(`a step that loses a race also loses in a replay if both branches go on to the same ${title}`, async (t) => {
+    const [begun, decided] = [gate(), gate()];
+    const { job } = await durable(t, async (job) => {
+      const quote = job.step("quote", () => (begun.open(), decided.opened));
+      const winner = await Promise.race([quote, begun.opened.then(() => timer(5, "timer"))]);
+      void timer(50, "quote").then(decided.open);
+      await pause(job);
+      return winner;
+    });
+    assert.equal(await job.result(), "timer");
+  });
+}
+
 /** Returns whether the step has won. In the first run it loses, and ends when `decided` is opened. */
 function raceOfQuote(job, { begun, decided, stored }) {
   const quote = job.step("quote", () => (begun.open(), decided.opened));
