@@ -37,6 +37,7 @@ const SENDS = {
   ],
   "equal publishes": [2, ({ topic }) => Promise.all([topic.publish("ada"), topic.publish("ada")])],
   "large integers": [2, ({ topic }) => topic.publishMany([{ data: 2n ** 60n }, { data: 2n ** 60n + 1n }])],
+  "publishes of more than 1 MiB": [4, ({ topic }) => topic.publishMany(range(4).map(() => ({ data: "a".repeat(4e5) })))],
   duplicate: [1, ({ topic }) => topic.publishMany(range(2).map((data) => ({ data, id: "welcome" })))],
 };
 

@@ -44,16 +44,15 @@ export function publishManyOnce({ publishers }: Context, topic: string, messages
 
 /** @internal A retry may repeat a signal that is not `numbered`, because its job keeps only the first. */
 export async function signalOnce(
-  identityOf: () => unknown,
+  contentOf: () => unknown,
   { numbered }: { numbered: boolean },
   post: () => Promise<boolean>,
 ): Promise<boolean> {
   const memory = memoryOutsideSteps();
   if (!memory) return await post();
-  const identity = stringifyJson(["signal", numbered, identityOf()]);
-  const [isStored] = await memory.once([{ identity, hasOwnId: !numbered, outlastsFailure: numbered }], async () => [
-    await post(),
-  ]);
+  const identity = stringifyJson(["signal", numbered, contentOf()]);
+  const send = { identityOf: () => identity, length: identity.length, hasOwnId: !numbered, outlastsFailure: numbered };
+  const [isStored] = await memory.once([send], async () => [await post()]);
   return isStored === true;
 }
 
@@ -100,14 +99,19 @@ async function remembered(
 
 function sendOf(publishers: Publishers, topic: string, message: Outgoing): Send {
   const { id, json } = message;
-  const { key, data, headers } = parseJson(json) as { key?: string; data: unknown; headers?: object | null };
   const hasOwnId = id !== undefined;
-  const ownHeaders = hasOwnId ? [] : Object.entries(headers ?? {}).filter(([name]) => !TRACING_HEADER.test(name));
   const resend = (storedId: string) => {
     const withId = hasOwnId ? json : withMembers(json, `"id":${JSON.stringify(storedId)}`);
     return publishers.publish(topic, { id: storedId, json: withId }, currentFamilyJob());
   };
-  return { identity: stringifyJson(["publish", topic, id, key, data, ownHeaders.sort()]), hasOwnId, topic, resend };
+  return { identityOf: () => identityOf(topic, message), length: json.length, hasOwnId, topic, resend };
+}
+
+/** Headers tell apart the equal messages of two tenants, unless ids do. */
+function identityOf(topic: string, { id, json }: Outgoing): string {
+  const { key, data, headers } = parseJson(json) as { key?: string; data: unknown; headers?: object | null };
+  const ownHeaders = Object.entries(headers ?? {}).filter(([name]) => id === undefined && !TRACING_HEADER.test(name));
+  return stringifyJson(["publish", topic, id, key, data, ownHeaders.sort()]);
 }
 
 function replyOf({ id, duplicate, dead }: Enqueued): SendReply {

@@ -3,7 +3,9 @@
 /** A message or a signal. */
 export interface Send {
   /** Its target and its content, without what may differ in each run. */
-  identity: string;
+  identityOf: () => string;
+  /** About how many characters this object keeps in memory. */
+  length: number;
   /** Whether a node recognizes a repeat by itself, at least for a time. */
   hasOwnId: boolean;
   /** Whether even a retry must not repeat it. */

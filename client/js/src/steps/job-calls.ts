@@ -21,17 +21,32 @@ import type { Run } from "./lifecycle/run";
 import { SentMessages } from "./replay/sent-messages";
 import { Steps } from "./steps";
 
+/** Its parts are created on demand, because a job that only publishes needs none of them. */
 export class JobCalls {
-  readonly steps: Steps;
-  readonly runner: StepRunner;
-  readonly waits: Waits;
-  readonly children: ChildCalls;
+  private startedSteps: Steps | undefined;
+  private startedRunner: StepRunner | undefined;
+  private startedWaits: Waits | undefined;
+  private startedChildren: ChildCalls | undefined;
 
-  constructor(requests: WorkerRequests, run: Run) {
-    this.steps = new Steps(requests, run);
-    this.runner = new StepRunner(this.steps);
-    this.waits = new Waits(this.steps);
-    this.children = new ChildCalls(this.steps);
+  constructor(
+    private readonly requests: WorkerRequests,
+    private readonly run: Run,
+  ) {}
+
+  get steps(): Steps {
+    return (this.startedSteps ??= new Steps(this.requests, this.run));
+  }
+
+  get runner(): StepRunner {
+    return (this.startedRunner ??= new StepRunner(this.steps));
+  }
+
+  get waits(): Waits {
+    return (this.startedWaits ??= new Waits(this.steps));
+  }
+
+  get children(): ChildCalls {
+    return (this.startedChildren ??= new ChildCalls(this.steps));
   }
 
   onFailure(name: string, cleanup: TaskCall): Promise<unknown> {
@@ -39,10 +54,11 @@ export class JobCalls {
   }
 
   rememberSends(): SentMessages {
-    return new SentMessages(this.steps);
+    return new SentMessages(this.run, () => this.steps);
   }
 
-  onJobReturned(): Promise<void> {
+  onJobReturned(): Promise<void> | undefined {
+    if (!this.startedSteps) return undefined;
     const { replayCheck, log, run, journal, movedCalls } = this.steps;
     const expected = [...journal.earlierSteps].filter(({ name }) => !movedCalls.isTakenOver(name));
     replayCheck.warnOfUnasked(log, run.owner.label, expected);

@@ -29,9 +29,10 @@ export class EarlierReplies {
   /** Of the record which says that replies are missing for lack of room. */
   private stepsBeforeGap: number | undefined;
 
-  constructor(private readonly progress: ReplayProgress) {}
-
-  onLoaded(records: Schemas["SentRecord"][]): void {
+  constructor(
+    records: Schemas["SentRecord"][],
+    private readonly progress: ReplayProgress,
+  ) {
     const byKey = new Map<string, { reply: SendReply | null; stepsBefore: number }>();
     for (const { replies, steps_before: stepsBefore } of records) {
       if (replies === null) this.stepsBeforeGap = stepsBefore;

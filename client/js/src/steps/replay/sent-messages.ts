@@ -11,7 +11,6 @@ import { createHash } from "node:crypto";
 import { asSimpulError } from "../../common/errors";
 import type { Send, SendMemory, SendReply } from "../../common/send-memory";
 import type { Run } from "../lifecycle/run";
-import type { Journal } from "../storage/journal";
 import type { Steps } from "../steps";
 import { DIGEST_CHARS, EarlierReplies, type Replies } from "./earlier-replies";
 
@@ -20,22 +19,23 @@ type Perform = Parameters<SendMemory["once"]>[1];
 type Outcome = (SendReply | undefined)[] | "stopped";
 
 export const RECORDS_BYTES_MAX = 512 * 1024;
+/** Most jobs never store a reply, so digests are computed only when needed, or to release so many characters. */
+const UNDIGESTED_LENGTH_MAX = 1024 * 1024;
 const KEY_OVERHEAD_BYTES = '"":,'.length;
 const TOO_MANY =
   "an earlier run has sent more messages outside of steps than its journal can remember, so this run may repeat some. " +
   "Send them inside a step, or give each an id. Either sends the forgotten ones of this job again";
 
 export class SentMessages implements SendMemory {
-  private readonly run: Run;
-  private readonly journal: Journal;
-  private readonly earlier: EarlierReplies;
-  /** Whether the records of all earlier runs are known. */
-  private isLoaded: boolean;
+  /** Undefined until the journal is loaded, and if there is none. */
+  private earlier: EarlierReplies | undefined;
   private loading: Promise<void> | undefined;
   private readonly occurrences = new Map<string, number>();
   private readonly keysOfJobs = new Map<string, string>();
   /** For the jobs that earlier runs have enqueued. */
   private readonly resends = new Map<string, NonNullable<Send["resend"]>>();
+  private undigested: { send: Send; reply: SendReply }[] = [];
+  private undigestedLength = 0;
   private unstored: Replies = {};
   private unstoredBytes = 0;
   /** What is stored instead of `unstored` if the run fails before its next call. */
@@ -43,12 +43,11 @@ export class SentMessages implements SendMemory {
   private readonly inFlight = new Set<Promise<unknown>>();
   private storing: Promise<void> | undefined;
 
-  constructor(private readonly steps: Steps) {
-    this.run = steps.run;
-    this.journal = steps.journal;
-    this.earlier = new EarlierReplies(steps.progress);
-    this.isLoaded = !this.run.owner.hasJournal;
-  }
+  /** `getSteps` is called only if the job has or needs a journal, because that costs more than a message. */
+  constructor(
+    private readonly run: Run,
+    private readonly getSteps: () => Steps,
+  ) {}
 
   async once(sends: Send[], perform: Perform): Promise<(SendReply | undefined)[]> {
     const sending = this.sendMissing(sends, perform);
@@ -60,6 +59,7 @@ export class SentMessages implements SendMemory {
   }
 
   onJobLost(topic: string, id: string): void {
+    this.digestReplies();
     const key = this.keysOfJobs.get(addressOf(topic, id));
     if (key !== undefined) (this.afterFailure ??= {})[key] = null;
   }
@@ -71,7 +71,7 @@ export class SentMessages implements SendMemory {
 
   /** Await this before each call of the job, and before a suspension. Undefined if there is nothing to wait for. */
   store(): Promise<void> | undefined {
-    if (this.inFlight.size === 0 && this.unstoredBytes === 0) {
+    if (this.inFlight.size + this.undigested.length + this.unstoredBytes === 0) {
       this.afterFailure = undefined;
       return this.storing;
     }
@@ -87,37 +87,37 @@ export class SentMessages implements SendMemory {
   async storeAfterFailure(): Promise<void> {
     await this.untilSettled();
     // The nack reports a lost delivery or an outage.
-    if (this.afterFailure) await this.journal.storeSent(this.afterFailure).catch(() => {});
+    if (this.afterFailure)
+      await this.getSteps()
+        .journal.storeSent(this.afterFailure)
+        .catch(() => {});
   }
 
   private async sendMissing(sends: Send[], perform: Perform): Promise<Outcome> {
     const { run } = this;
-    // The worker of a dead-letter topic gets the journal of the dead job, but sends messages of its own.
-    const sender = "dead-topic" in run.owner.message.headers ? "dead letter" : "";
-    const digests = sends.map(({ identity }) => digestOf(sender + identity));
-    if (!this.isLoaded) await (this.loading ??= this.load());
-    if (!this.isLoaded) return "stopped";
-    const replies = sends.map((send, position) => this.earlierReply(send, digests[position]!));
+    if (run.owner.hasJournal && !this.earlier) await (this.loading ??= this.load());
+    if (run.owner.hasJournal && !this.earlier) return "stopped";
+    const replies = sends.map((send) => this.earlierReply(send));
     const missing = [...sends.keys()].filter((position) => replies[position] === undefined);
     if (missing.length === 0) return replies;
 
-    if (this.earlier.mayLackReply() && missing.some((position) => !sends[position]!.hasOwnId)) {
-      this.steps.misfits.postpone(new Error(TOO_MANY), "Nobody can know what it has sent");
+    if (this.earlier?.mayLackReply() && missing.some((position) => !sends[position]!.hasOwnId)) {
+      this.getSteps().misfits.postpone(new Error(TOO_MANY), "Nobody can know what it has sent");
     }
-    const checking = this.steps.caughtFailures.checkBranchOfSend(run.callerScope);
+    const checking = this.earlier && this.getSteps().caughtFailures.checkBranchOfSend(run.callerScope);
     if (checking) await checking;
     if (run.misfit) return "stopped";
 
     const performed = await perform(missing);
     missing.forEach((position, at) => {
       const reply = (replies[position] = performed[at]);
-      if (reply !== undefined) this.remember(sends[position]!, digests[position]!, reply);
+      if (reply !== undefined) this.remember(sends[position]!, reply);
     });
     return replies;
   }
 
-  private earlierReply(send: Send, digest: string): SendReply | undefined {
-    const earlier = this.earlier.take(digest);
+  private earlierReply(send: Send): SendReply | undefined {
+    const earlier = this.earlier?.take(this.digestOf(send));
     if (!earlier) return undefined;
     const job = jobIn(send, earlier.reply);
     if (job) this.keysOfJobs.set(job, earlier.key);
@@ -130,16 +130,30 @@ export class SentMessages implements SendMemory {
   }
 
   private async writeUnstored(): Promise<void> {
+    this.digestReplies();
     const { unstored, unstoredBytes } = this;
     this.unstored = {};
     this.unstoredBytes = 0;
     this.afterFailure = undefined;
-    if (unstoredBytes > 0) await this.journal.storeSent(unstoredBytes < RECORDS_BYTES_MAX ? unstored : null);
+    if (unstoredBytes > 0) await this.getSteps().journal.storeSent(unstoredBytes < RECORDS_BYTES_MAX ? unstored : null);
   }
 
-  private remember(send: Send, digest: string, reply: SendReply): void {
+  private remember(send: Send, reply: SendReply): void {
+    this.undigested.push({ send, reply });
+    this.undigestedLength += send.length;
+    if (send.outlastsFailure || this.undigestedLength > UNDIGESTED_LENGTH_MAX) this.digestReplies();
+  }
+
+  private digestReplies(): void {
+    for (const { send, reply } of this.undigested) this.addUnstored(send, reply);
+    this.undigested = [];
+    this.undigestedLength = 0;
+  }
+
+  private addUnstored(send: Send, reply: SendReply): void {
     if (this.unstoredBytes >= RECORDS_BYTES_MAX) return;
-    const occurrence = (this.occurrences.get(digest) ?? this.earlier.occurrencesOf(digest)) + 1;
+    const digest = this.digestOf(send);
+    const occurrence = (this.occurrences.get(digest) ?? this.earlier?.occurrencesOf(digest) ?? 0) + 1;
     const key = occurrence === 1 ? digest : `${digest}${occurrence}`;
     this.occurrences.set(digest, occurrence);
     this.unstored[key] = reply;
@@ -149,9 +163,16 @@ export class SentMessages implements SendMemory {
     if (job) this.keysOfJobs.set(job, key);
   }
 
+  /** The worker of a dead-letter topic gets the journal of the dead job, but sends messages of its own. */
+  private digestOf(send: Send): string {
+    const sender = "dead-topic" in this.run.owner.message.headers ? "dead letter" : "";
+    return createHash("sha256").update(sender).update(send.identityOf()).digest("base64url").slice(0, DIGEST_CHARS);
+  }
+
   /** Postpones the job instead if a nearly full Redis does not show the journal. */
   private async load(): Promise<void> {
-    const { run, journal } = this;
+    const { run } = this;
+    const { journal, progress } = this.getSteps();
     try {
       const postponeMs = await journal.load();
       if (postponeMs) return run.suspend({ postponeMs });
@@ -162,8 +183,7 @@ export class SentMessages implements SendMemory {
       this.loading = undefined;
       if (mayRunAgain) throw error;
     }
-    this.earlier.onLoaded(journal.sent);
-    this.isLoaded = true;
+    this.earlier = new EarlierReplies(journal.sent, progress);
   }
 }
 
@@ -174,8 +194,4 @@ function jobIn({ topic }: Send, reply: SendReply): string | undefined {
 
 function addressOf(topic: string, id: string): string {
   return `${topic}\n${id}`;
-}
-
-function digestOf(identity: string): string {
-  return createHash("sha256").update(identity).digest("base64url").slice(0, DIGEST_CHARS);
 }
