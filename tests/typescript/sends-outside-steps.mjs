@@ -200,12 +200,16 @@ test("a hook's messages before and after the function are both sent in each run"
   assert.deepEqual(await mails.payloads(), [1, -1, 1, -1]);
 });
 
-for (const hasOwnIds of [false, true]) {
-  test(`a replay gets the results of jobs ${hasOwnIds ? "with" : "without"} ids that are no longer kept`, async (t) => {
+for (const [title, optionsOf] of Object.entries({
+  "plain jobs": () => ({}),
+  "jobs with ids": (value) => ({ id: `part ${value}` }),
+  "coalescing jobs": (value) => ({ key: `part ${value}`, coalesce: true }),
+})) {
+  test(`a replay gets the results of ${title} that are no longer kept`, async (t) => {
     const [mails, results] = [mailbox(t), []];
     mails.tasks.worker({ double: (value) => 2 * value });
     const { job, stopsAt } = await durable(t, async ({ waitFor }) => {
-      const enqueue = (value) => mails.tasks.enqueue("double", [value], hasOwnIds ? { id: `part ${value}` } : {});
+      const enqueue = (value) => mails.tasks.enqueue("double", [value], optionsOf(value));
       const parts = await Promise.all(range(7).map(enqueue));
       results.push(await Promise.all(parts.map((part) => part.result())));
       await waitFor("go");

@@ -122,7 +122,7 @@ def forgotten_message(topic: str, job_id: str) -> OutgoingMessage | None:
     """For a job that is no longer kept. If an earlier run has enqueued it, the replay must do so again for a result."""
     sent = sent_messages_of_job()
     message = sent.replayed.pop((topic, job_id), None) if sent else None
-    return None if message is None else replace(message, id=job_id)
+    return None if message is None else replace(message, id=job_id, coalesce=None, max_delay_ms=None)
 
 
 def on_job_failed(topic: str, job_id: str) -> None:

@@ -4,7 +4,6 @@
  */
 
 import { SimpulError } from "../common/errors";
-import { withMembers } from "../common/json";
 import { parseJson, stringifyJson } from "../common/large-integers";
 import { currentScope, isInStep, type Scope } from "../common/scope";
 import type { Send, SendMemory, SendReply } from "../common/send-memory";
@@ -98,13 +97,15 @@ async function remembered(
 }
 
 function sendOf(publishers: Publishers, topic: string, message: Outgoing): Send {
-  const { id, json } = message;
-  const hasOwnId = id !== undefined;
-  const resend = (storedId: string) => {
-    const withId = hasOwnId ? json : withMembers(json, `"id":${JSON.stringify(storedId)}`);
-    return publishers.publish(topic, { id: storedId, json: withId }, currentFamilyJob());
-  };
-  return { identityOf: () => identityOf(topic, message), length: json.length, hasOwnId, topic, resend };
+  const hasOwnId = message.id !== undefined;
+  const resend = (storedId: string) => publishers.publish(topic, withId(message, storedId), currentFamilyJob());
+  return { identityOf: () => identityOf(topic, message), length: message.json.length, hasOwnId, topic, resend };
+}
+
+/** A message with an id cannot coalesce. */
+function withId({ json }: Outgoing, id: string): Outgoing {
+  const fields = { ...(parseJson(json) as object), id, coalesce: undefined, max_delay_ms: undefined };
+  return { id, json: stringifyJson(fields) };
 }
 
 /** Headers tell apart the equal messages of two tenants, unless ids do. */

@@ -290,12 +290,13 @@ def test_retry_enqueues_again_a_job_whose_end_has_failed_the_run(sp: SimpulFixtu
     assert len(set(ids)) == 2
 
 
-def test_replay_enqueues_again_a_job_whose_result_is_no_longer_kept(sp: SimpulFixture) -> None:
+@pytest.mark.parametrize("coalesce", [False, True])
+def test_replay_enqueues_again_a_job_whose_result_is_no_longer_kept(sp: SimpulFixture, coalesce: bool) -> None:
     ids = []
 
     def report(job: RunningJob) -> None:
         for number in range(6):
-            part = sp.enqueue("parts", "render", args=[number])
+            part = sp.enqueue("parts", "render", args=[number], key=f"part {number}", coalesce=coalesce)
             ids.append(part.id)
             with suppress(JobPending):
                 part.result(wait=0)
