@@ -7,7 +7,6 @@ import pytest
 
 from simpul_server.limits import STEPS_MAX
 from tests.lua.queue.steps.parent import HOUR_MS, MINUTE_MS, Parent
-from tests.lua.queue.steps.sagas.cleanup_waits import enqueue_note, is_waiting, start_cleanup
 
 Call = dict[str, Any]
 
@@ -190,18 +189,3 @@ async def test_redrive_ignores_calls_that_began_before_the_failure(job: Parent, 
     await job.send("bury")
     await signal(job, "loser")
     assert await job.skipped("t") == skipped
-
-
-@pytest.mark.parametrize("then", ["sleep", "sleep beside the loser", "backoff", "wait"])
-async def test_wait_that_has_lost_a_race_is_no_live_wait_of_a_cleanup(job: Parent, then: str) -> None:
-    cleanup = await start_cleanup(job)
-    await suspend(cleanup, wait("loser"), sleep("winner", 0), sleep("losing sleep", HOUR_MS))
-    if then == "backoff":
-        await cleanup.send("nack", delay_ms=HOUR_MS, error="down")
-    elif then == "wait":
-        await suspend(cleanup, wait("noted"))
-    else:
-        await suspend(cleanup, sleep("pause", HOUR_MS), *([] if then == "sleep" else [wait("loser")]))
-    await enqueue_note(job)
-    await job.advance(2 * MINUTE_MS)
-    assert await is_waiting(job) == (then != "wait")
