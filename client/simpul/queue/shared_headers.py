@@ -7,11 +7,15 @@ which the messages differ, the call ends before its function starts, and they ar
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
+from contextlib import AbstractAsyncContextManager, AsyncExitStack, ExitStack, asynccontextmanager, contextmanager
+from functools import partial
 from typing import Any
 
+from simpul.common.exceptions.frozen_errors import PassingFrozenErrors
 from simpul.queue.failure import MixedHeader
+
+Hook = Callable[..., Any]
 
 _TRACING_HEADER = re.compile(
     r"trace|baggage|b3\b|datadog|newrelic|(request|correlation|causation|span)[-_.]?id", re.IGNORECASE
@@ -32,11 +36,44 @@ def shared_headers(headers_of_members: Sequence[dict[str, str]]) -> dict[str, st
     return _GuardedHeaders(shared, mixed_names) if mixed_names else shared
 
 
-def with_header_guard(hooks: list[Callable[..., Any]], headers: dict[str, str]) -> list[Callable[..., Any]]:
+def with_header_guard(hooks: list[Hook], headers: dict[str, str], *, is_async: bool) -> list[Hook]:
     """The hooks of a call, between two more that begin and end the guard of its headers."""
-    if isinstance(headers, _GuardedHeaders):
-        return [headers.begin_guard, *hooks, headers.end_guard]
-    return hooks
+    if not isinstance(headers, _GuardedHeaders):
+        return hooks
+    start = _start_hook_async if is_async else _start_hook
+    guarded = (partial(start, hook, headers) for hook in hooks)
+    return [headers.begin_guard, *guarded, headers.end_guard]
+
+
+@contextmanager
+def _start_hook(hook: Hook, headers: _GuardedHeaders, job: Any) -> Iterator[None]:
+    """YAML and marshal refuse a subclass of dict. So a hook that fails starts once more, with plain headers."""
+    with ExitStack() as stack:
+        try:
+            stack.enter_context(PassingFrozenErrors(hook(job)))
+        except Exception:
+            with headers.replaced_in(job):
+                stack.enter_context(PassingFrozenErrors(hook(job)))
+        yield
+
+
+@asynccontextmanager
+async def _start_hook_async(hook: Hook, headers: _GuardedHeaders, job: Any) -> AsyncIterator[None]:
+    async with AsyncExitStack() as stack:
+        try:
+            await enter_hook(stack, hook(job))
+        except Exception:
+            with headers.replaced_in(job):
+                await enter_hook(stack, hook(job))
+        yield
+
+
+async def enter_hook(stack: AsyncExitStack, manager: Any) -> None:
+    """An async job's hook may return either kind of context manager."""
+    if isinstance(manager, AbstractAsyncContextManager):
+        await stack.enter_async_context(PassingFrozenErrors(manager))
+    else:
+        stack.enter_context(PassingFrozenErrors(manager))
 
 
 class _GuardedHeaders(dict[str, str]):
@@ -55,6 +92,17 @@ class _GuardedHeaders(dict[str, str]):
             yield
         finally:
             self._is_guarded = False
+
+    @contextmanager
+    def replaced_in(self, job: Any) -> Iterator[None]:
+        """Gives the job a plain copy in this block. Raises MixedHeader if a hook has asked for such a header."""
+        if self._asked_name is not None:
+            raise MixedHeader(self._asked_name)
+        job.headers = dict(self)
+        try:
+            yield
+        finally:
+            job.headers = self
 
     @contextmanager
     def end_guard(self, job: Any) -> Iterator[None]:

@@ -15,13 +15,15 @@ const topic = sp.topic(process.env.TOPIC);
 const checked = [];
 for (const shared of [{ region: "eu" }, {}]) {
   const check = ({ headers }) => {
-    assert.deepEqual([headers, structuredClone(headers), "tenant" in headers], [shared, shared, false]);
+    assert.deepEqual([headers, structuredClone(headers)], [shared, shared]);
     return checked.push(headers);
   };
   await topic.publishMany(["a", "b"].map((tenant) => ({ data: 1, headers: { tenant, ...shared } })));
   const removeHook = sp.aroundJob((job, run) => check(job) && run());
   let worker;
-  check(await new Promise((resolve) => (worker = topic.bulkWorker(() => resolve(currentJob()), { max: 2 }))));
+  const job = await new Promise((resolve) => (worker = topic.bulkWorker(() => resolve(currentJob()), { max: 2 })));
+  check(job);
+  assert.ok(!("tenant" in job.headers));
   await worker.stop();
   removeHook();
 }

@@ -22,12 +22,10 @@ export function guardOf(headers: Headers): SharedHeaders | undefined {
 
 /** @internal */
 export class SharedHeaders {
-  /** A plain object. Only hooks get a proxy of it, which `structuredClone` would refuse. */
+  /** While the hooks start, it also has a getter for each header in which the messages differ. */
   readonly headers: Headers;
   /** The header that a hook has asked for, and in which the messages differ. */
   mixedName: string | undefined;
-  /** True from the start of the first hook until the function begins. */
-  private isGuarded = false;
   private readonly mixedNames: ReadonlySet<string>;
 
   constructor(messages: Message[]) {
@@ -41,21 +39,16 @@ export class SharedHeaders {
   }
 
   /** Runs the hooks, which must call `begin` just before the function. */
-  async guard<Result>(job: Message, runHooks: (begin: () => void) => Promise<Result>): Promise<Result> {
-    this.setGuard(job, true);
+  async guard<Result>(runHooks: (begin: () => void) => Promise<Result>): Promise<Result> {
+    for (const name of this.mixedNames) this.addGetter(name);
     try {
       return await runHooks(() => {
-        this.setGuard(job, false);
+        this.removeGetters();
         this.requireUnmixed(); // a hook may have caught the error
       });
     } finally {
-      this.setGuard(job, false);
+      this.removeGetters();
     }
-  }
-
-  private setGuard(job: Message, isGuarded: boolean): void {
-    this.isGuarded = isGuarded;
-    Object.assign(job, { headers: isGuarded ? this.guarded(this.headers) : this.headers });
   }
 
   private requireUnmixed(): void {
@@ -63,25 +56,20 @@ export class SharedHeaders {
     throw new Retry(`its messages differ in the header "${this.mixedName}", so they are handled in separate calls`);
   }
 
-  private guarded(shared: Headers): Headers {
-    const check = (name: string | symbol) => {
-      if (!this.isGuarded || typeof name !== "string" || !this.mixedNames.has(name)) return;
+  /** The getter is not enumerable, so copies and comparisons of the headers do not call it. */
+  private addGetter(name: string): void {
+    const get = () => {
       this.mixedName ??= name;
       this.requireUnmixed();
     };
-    return new Proxy(shared, {
-      get(target, name) {
-        check(name);
-        return Reflect.get(target, name) as unknown;
-      },
-      has(target, name) {
-        check(name);
-        return Reflect.has(target, name);
-      },
-      getOwnPropertyDescriptor(target, name) {
-        check(name);
-        return Reflect.getOwnPropertyDescriptor(target, name);
-      },
-    });
+    const set = (value: string) => {
+      Object.defineProperty(this.headers, name, { value, writable: true, enumerable: true });
+    };
+    Object.defineProperty(this.headers, name, { get, set, configurable: true });
+  }
+
+  private removeGetters(): void {
+    const kept = new Set(Object.keys(this.headers));
+    for (const name of this.mixedNames) if (!kept.has(name)) delete this.headers[name];
   }
 }
