@@ -306,7 +306,7 @@ def test_numbered_signals_reach_a_job_that_receives(queue, sp: Simpul, name: Nam
     job = sp.task(name(), name="collect", keep=600)(lambda: [current_job().receive("item") for _ in range(2)]).enqueue()
     with sp.running_workers():
         wait_until(lambda: job.status().state == "delayed", "the suspension")
-        assert "send it with --numbered" in queue("signal", job.topic, job.id, "item", "oil").stderr
+        assert "--numbered" in queue("signal", job.topic, job.id, "item", "oil", code=1).stderr
         for item in ("tea", "rice"):
             assert queue("signal", job.topic, job.id, "item", item, "--numbered").stderr == ""
         assert job.result(DEADLINE_S) == ["tea", "rice"]
