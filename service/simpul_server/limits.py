@@ -176,8 +176,9 @@ CHILDREN_CHECK_MS_MAX = 60 * 60 * 1000
 """A parent and its children check on each other after a quarter of the time that it has waited, within these limits."""
 SAGA_WAIT_CHECK_MS = 60_000
 """How often a parent's wait for the cleanups of a child is checked."""
-LONG_WAIT_MS = 60_000
-"""How long a saga waits for a cleanup, or a child for the ordering key of a waiting parent, before that is reported."""
+DEADLOCK_SUSPECTED_MS = 60_000
+"""How long a saga waits for a cleanup, or a child for the ordering key of a waiting parent, before that is reported as
+a possible deadlock."""
 REPORTS_PER_READ = 5
 """How many nodes' reports of message rates one script call reads."""
 TRACEBACK_CHARS_MAX = 8_000

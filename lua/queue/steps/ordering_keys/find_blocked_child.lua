@@ -26,7 +26,7 @@ local Record = require("queue.lib.storage.record")
 
 local page_max, no_next_page = 1000, 0
 local batch = Record.read_packed(KEYS.messages, Record.batch_field .. ARGV.stem)
-local is_overdue = batch.parents and Clock.now_ms() - batch[Children.opened_at] >= Limits.long_wait_ms
+local is_overdue = batch.parents and Clock.now_ms() - batch[Children.opened_at] >= Limits.deadlock_suspected_ms
 if not batch.parents or not is_overdue and ARGV.at_once ~= "1" then
   return { OK, no_next_page }
 end

@@ -92,7 +92,7 @@ end
 
 if progress.settled < total then
   local reported = wind_down.reported or { at_ms = wind_down.since_ms }
-  local is_overdue = progress.awaited and progress.awaited.id ~= reported.id and now_ms - reported.at_ms >= Limits.long_wait_ms
+  local is_overdue = progress.awaited and progress.awaited.id ~= reported.id and now_ms - reported.at_ms >= Limits.deadlock_suspected_ms
   if is_overdue then
     wind_down.reported = { id = progress.awaited.id, at_ms = now_ms }
   end

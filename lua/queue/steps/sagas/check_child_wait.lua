@@ -53,11 +53,11 @@ local function is_reported()
   if not reported then
     return false
   end
-  return queue.now_ms - reported.at_ms < Limits.long_wait_ms or WindDown.awaited_job(queue, reported.child) == reported.id
+  return queue.now_ms - reported.at_ms < Limits.deadlock_suspected_ms or WindDown.awaited_job(queue, reported.child) == reported.id
 end
 
 local awaited_id, awaited_topic = WindDown.awaited_job(queue, ARGV.id)
-if awaited_id and queue.now_ms - (deferred.since_ms or 0) >= Limits.long_wait_ms and not is_reported() then
+if awaited_id and queue.now_ms - (deferred.since_ms or 0) >= Limits.deadlock_suspected_ms and not is_reported() then
   reply[overdue_id_at], reply[overdue_topic_at] = awaited_id, awaited_topic
   batch.reported = { child = ARGV.id, id = awaited_id, at_ms = queue.now_ms }
   Batches.save(queue, deferred.batch, batch)

@@ -80,7 +80,7 @@ local function time_wait_for(id)
     batch.running = { id = id, since_ms = queue.now_ms }
   elseif batch.running.is_reported then
     return ""
-  elseif queue.now_ms - batch.running.since_ms >= Limits.long_wait_ms then
+  elseif queue.now_ms - batch.running.since_ms >= Limits.deadlock_suspected_ms then
     batch.running.is_reported, wait = true, "overdue"
   end
   Children.save(queue, batch, stem, ARGV.topic_name, ARGV.parent)
