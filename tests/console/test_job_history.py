@@ -178,9 +178,10 @@ def test_dead_job_names_its_failed_step_and_explains_the_repairs(page: Page, nod
             wait_until(lambda: job.status().state == "dead", "the job to fail")
     open_page(page, "topics", topic, "job", job.id)
     is_outside = fail in (caught, quoting)
-    sentence = "Its last stored step is “charge”." if is_outside else f"It failed in the step “{ODD_STEP}”."
+    step = f"outer > {ODD_STEP}" if fail is nested else ODD_STEP
+    sentence = "Its last stored step is “charge”." if is_outside else f"It failed in the step “{step}”."
     expect(page.get_by_role("status")).to_contain_text(sentence)
-    failed = ["optional", ODD_STEP] if fail is retrying else [ODD_STEP]
+    failed = ["optional", step] if fail is retrying else [step]
     expect(page.locator(".timeline li:has(.is-failed) .label")).to_have_text([] if is_outside else failed)
     expect(page.locator(".repairs dt")).to_have_text(["Redrive", "Rerun", "Restart", "Publish a copy"])
 

@@ -16,11 +16,12 @@ WAIT_FOR = {"name": "<b>item"}
 def test_job_page_names_an_unread_signal_of_the_other_form(
     page: Page, node: NodeProcess, wait: dict[str, object], sender: str
 ) -> None:
-    node.ok("/queue/suspend", kind="wait", **start(node, "baskets", sender), **wait)
+    """A node refuses such a signal only once the job waits."""
+    delivery = start(node, "baskets", sender)
+    node.ok("/queue/signal", topic="baskets", id=sender, name="<b>item", numbered=sender == "send")
+    node.ok("/queue/suspend", kind="wait", **delivery, **wait)
     open_page(page, "topics", "baskets", "job", sender)
     status = page.get_by_role("status").filter(has_text="It waits for the signal")
-    expect(status).to_have_class("good")
-    node.ok("/queue/signal", topic="baskets", id=sender, name="<b>item", numbered=sender == "send")
     expect(status).to_contain_text("The signal “<b>item")
     expect(status).to_contain_text(f"is unread: it was sent with {sender}()")
     expect(status).to_have_class("notice")

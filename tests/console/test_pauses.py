@@ -1,7 +1,5 @@
 """The console shows which topics are paused, and which have lost messages."""
 
-import time
-
 import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
@@ -76,13 +74,12 @@ def test_schedules_are_shown_if_the_topics_cannot_be_listed(page: Page, listing:
 
 def test_topic_page_counts_expired_and_dropped_messages(page: Page, node: NodeProcess) -> None:
     def has_expired() -> bool:
-        node.ok("/queue/consume", topic="lossy")
+        node.ok("/queue/consume", topic="lossy", visibility_ms=1)  # a delivery must not outlast the TTL
         return bool(node.get("/queue/lossy").json["expired"])
 
+    node.ok("/queue/settings", topic="lossy", max_length=1, overflow="drop_oldest")  # also keeps the empty topic
     node.ok("/queue/publish", topic="lossy", data=1, ttl_ms=1)
-    time.sleep(0.01)  # beyond its TTL, so that no consume takes it
     wait_until(has_expired, "the message to expire")
-    node.ok("/queue/settings", topic="lossy", max_length=1, overflow="drop_oldest")
     for _ in range(3):
         node.ok("/queue/publish", topic="lossy", data=1)
     open_page(page, "topics", "lossy")

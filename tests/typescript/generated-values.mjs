@@ -24,7 +24,9 @@ const oneOf = (choices) => choices[below(choices.length)];
 /** A sample has a value, what JSON makes of it, and whether JSON changes it or has no form for it. */
 const exact = (value) => ({ value, stored: value });
 const changed = (value, stored) => ({ value, stored, isChanged: true });
-const formless = (value) => ({ value, isFormless: true });
+/** Only the notes of arguments can say that a small integer is a BigInt. */
+const formless = (value) =>
+  typeof value === "bigint" ? { value, stored: value, needsNotes: true } : { value, isFormless: true };
 
 class Money {
   constructor(cents) {
@@ -67,6 +69,7 @@ function sample(depth) {
     stored: build("stored"),
     isChanged: parts.some(({ isChanged }) => isChanged),
     isFormless: parts.some(({ isFormless }) => isFormless),
+    needsNotes: parts.some(({ needsNotes }) => needsNotes),
   };
 }
 
@@ -74,12 +77,12 @@ const SAMPLES = range(COUNT).map(() => sample(DEPTH));
 const REFUSAL = /has no form in JSON|would change when it is stored/;
 
 /** `prepare` returns the way: a function of a sample's value and index, which returns all copies that have arrived. */
-function testWay(title, prepare, { refusesChanges = false, options } = {}) {
+function testWay(title, prepare, { isArgument = false, options } = {}) {
   test(`generated values pass through ${title}`, async (t) => {
     const way = prepare(client(t, options).sp);
-    const check = async ({ value, stored, isChanged, isFormless }, index) => {
+    const check = async ({ value, stored, isChanged, isFormless, needsNotes }, index) => {
       const label = `seed ${SEED}, sample ${index}: ${inspect(value, { depth: null })}`;
-      if (isFormless || (isChanged && refusesChanges)) return assert.rejects(way(value, index), REFUSAL, label);
+      if (isFormless || (isArgument ? isChanged : needsNotes)) return assert.rejects(way(value, index), REFUSAL, label);
       for (const copy of await way(value, index)) assert.deepEqual(copy, stored, label);
     };
     await Promise.all(SAMPLES.map(check));
@@ -96,7 +99,7 @@ function serve(sp, functions) {
 const valueAt = (index) => SAMPLES[index].value;
 
 test("the samples have every kind of value", () => {
-  for (const kind of ["isChanged", "isFormless"]) assert.ok(SAMPLES.some((sample) => sample[kind]));
+  for (const kind of ["isChanged", "isFormless", "needsNotes"]) assert.ok(SAMPLES.some((sample) => sample[kind]));
   assert.ok(
     SAMPLES.some(({ value, isChanged, isFormless }) => !isChanged && !isFormless && /\dn/.test(inspect(value))),
   );
@@ -109,7 +112,7 @@ testWay(
     const { run } = serve(sp, { run: (index, value) => void (received[index] = value) });
     return async (value, index) => [await run(index, value).then(() => received[index])];
   },
-  { refusesChanges: true },
+  { isArgument: true },
 );
 
 testWay("results", (sp) => {
@@ -149,7 +152,7 @@ testWay(
       return [await run(index).then(() => received[index])];
     };
   },
-  { refusesChanges: true },
+  { isArgument: true },
 );
 
 testWay("the results of children", (sp) => {

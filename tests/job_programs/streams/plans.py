@@ -34,6 +34,12 @@ def generate(rng: random.Random, fault: str | None) -> list[Step]:
     return steps
 
 
+def stored_name(name: str) -> str:
+    """The name that a step has in the journal and in the stream."""
+    outer = name.removeprefix("inside ")
+    return name if outer == name else f"{outer} > {name}"
+
+
 def _step(rng: random.Random, name: str, *, is_inner: bool = False) -> Step:
     attempts = 5 if is_inner else rng.choice([None, 2, 3, 3])
     endings = [rng.choice(["error", "timeout"] if attempts else ["error"]) for _ in range(rng.choice([0, 1, 1, 2]))]

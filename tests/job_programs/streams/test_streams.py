@@ -119,7 +119,9 @@ def check_jobs(urls: list[str], kind: str, seed: int, topic: str, on_item: Calla
             assert read_in_typescript(urls, topic, jobs) == stored
         without_gap = 0
         for later, result, future in zip(stored, results, reading, strict=True):
-            expected = {None: "run "} | {name: text for name, text in result["texts"].items() if text}
+            expected = {None: "run "} | {
+                plans.stored_name(name): text for name, text in result["texts"].items() if text
+            }
             live = future.result()
             for items in (live, later):
                 assert not wrong_steps(items, expected), (items, expected)
