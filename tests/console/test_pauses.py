@@ -74,7 +74,7 @@ def test_schedules_are_shown_if_the_topics_cannot_be_listed(page: Page, listing:
 
 def test_topic_page_counts_expired_and_dropped_messages(page: Page, node: NodeProcess) -> None:
     def has_expired() -> bool:
-        node.ok("/queue/consume", topic="lossy", visibility_ms=1)  # a delivery must not outlast the TTL
+        node.ok("/queue/consume", topic="lossy", visibility_ms=50)  # a message that it takes returns, and expires
         return bool(node.get("/queue/lossy").json["expired"])
 
     node.ok("/queue/settings", topic="lossy", max_length=1, overflow="drop_oldest")  # also keeps the empty topic
