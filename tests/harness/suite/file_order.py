@@ -4,6 +4,7 @@ from pathlib import Path
 
 _LONG = (
     "chaos/second_faults/test_scenarios",
+    "server/decisions/group/test_histories",
     "docs/test_examples",
     "observability/test_prometheus",
     "measuring/test_bench",
