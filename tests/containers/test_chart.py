@@ -143,6 +143,15 @@ def test_redis_fsyncs_always_unless_the_nodes_accept_a_crash(values: str, append
     assert manifests["ConfigMap/shop-simpul"]["data"].get("SIMPUL_ACCEPT_RISKS") == risks
 
 
+@pytest.mark.parametrize(
+    ("values", "threshold"), [("redis.image=pinned:1", "50"), ("redis.settings.latency-monitor-threshold=10", "10")]
+)
+def test_pinned_redis_of_a_group_gets_the_latency_monitor_unless_the_values_set_it(values: str, threshold: str) -> None:
+    (container,) = pods(render(f"{OWN_SECRETS},{values}"))["StatefulSet/shop-simpul-redis"]["spec"]["containers"]
+    (settings,) = (variable["value"] for variable in container["env"] if variable["name"] == "REDIS_SETTINGS")
+    assert str(json.loads(settings)["latency-monitor-threshold"]) == threshold
+
+
 def test_own_redis_has_only_the_risks_of_the_nodes_settings() -> None:
     values = rf"{OWN_REDIS},redis.settings.appendfsync=everysec,nodes.settings.SIMPUL_ACCEPT_RISKS=failover\,flush"
     assert render(values)["ConfigMap/shop-simpul"]["data"]["SIMPUL_ACCEPT_RISKS"] == "failover,flush"

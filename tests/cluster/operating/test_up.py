@@ -91,6 +91,11 @@ def accepted_risks(up: Up) -> list[str]:
     return printed
 
 
+def test_own_redis_records_slow_fsyncs(trio: Up) -> None:
+    with redis.Redis.from_url((trio.data / "redis-url").read_text().strip()) as client:
+        assert client.config_get("latency-monitor-threshold") == {"latency-monitor-threshold": "50"}
+
+
 def test_own_redis_fsyncs_each_write_and_no_risk_is_accepted(trio: Up) -> None:
     assert (appendfsync_of(trio), accepted_risks(trio)) == ("always", [])
 

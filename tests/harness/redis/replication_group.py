@@ -8,13 +8,15 @@ import redis
 from redis.backoff import NoBackoff
 from redis.retry import Retry
 
+from simpul_server.store.latency_monitor import LATENCY_MONITOR
 from simpul_server.store.replication_buffers import buffer_settings
 from simpul_server.store.topology.group_view import START_OPTION
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, HttpNode, RedisServer, wait_until
 
 UNASSIGNED = tuple(START_OPTION.split())
-_BUFFERS = " ".join(f"--{name} {value}" for name, value in buffer_settings(maxmemory=0).items()).split()
-SETTINGS = ("--appendonly", "yes", "--repl-diskless-sync-delay", "0", *_BUFFERS)
+_SHIPPED = buffer_settings(maxmemory=0) | LATENCY_MONITOR
+_SHIPPED_OPTIONS = " ".join(f"--{name} {value}" for name, value in _SHIPPED.items()).split()
+SETTINGS = ("--appendonly", "yes", "--repl-diskless-sync-delay", "0", *_SHIPPED_OPTIONS)
 PATIENT = {"SIMPUL_FAILOVER_MS": str(int(DEADLINE_S * 1000))}
 """For nodes that must not take a busy machine for a silent primary."""
 

@@ -12,6 +12,7 @@ appendonly yes
 appendfsync always
 stop-writes-on-bgsave-error no
 repl-diskless-sync-delay 0
+latency-monitor-threshold 50
 maxmemory 2gb
 repl-backlog-size 64mb
 client-output-buffer-limit replica 682mb 0 0
@@ -29,6 +30,9 @@ LIMIT = "client-output-buffer-limit"
         pytest.param("appendonly no\nstop-writes-on-bgsave-error yes", "", id="snapshots are the only copy"),
         pytest.param("repl-diskless-sync-delay 5", "repl-diskless-sync-delay 0", id="the default delay"),
         pytest.param("repl-diskless-sync-delay 2", "", id="a chosen delay"),
+        pytest.param("latency-monitor-threshold 0", "latency-monitor-threshold 50", id="no latency monitor"),
+        pytest.param("latency-monitor-threshold 500", "latency-monitor-threshold 50", id="a coarse latency monitor"),
+        pytest.param("latency-monitor-threshold 10", "", id="a finer latency monitor"),
         pytest.param("repl-backlog-size 1mb", "repl-backlog-size 64mb", id="a small backlog"),
         pytest.param("repl-backlog-size 1gb", "", id="a larger backlog"),
         pytest.param(

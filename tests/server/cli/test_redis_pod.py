@@ -36,7 +36,7 @@ def test_group_server_starts_unassigned_with_the_charts_values(start: Start, tmp
     expected = [*launcher, "/usr/bin/redis-server", str(conf), "--replicaof", "127.0.0.1", "0"]
     assert start("group-server", "a,b,c") == expected
     lines = {"appendfsync always", "requirepass new", "replica-announce-ip b", "hz 20", "maxmemory 1gb"}
-    assert lines <= set(conf.read_text().splitlines())
+    assert lines | {"latency-monitor-threshold 50"} <= set(conf.read_text().splitlines())
     assert "replicaof" not in conf.read_text()
 
 

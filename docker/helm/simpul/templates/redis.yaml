@@ -3,6 +3,8 @@
 {{- $selector := dict "app" $name }}
 {{- $isGroup := include "simpul.isGroup" . }}
 {{- $start := ternary "python3 -m simpul_server.cli.host.redis_pod server" "/scripts/redis-start" (empty $isGroup) }}
+{{- /* The chart passes these defaults, so that a pinned image gets them too. */}}
+{{- $defaults := ternary dict (dict "latency-monitor-threshold" 50) (empty $isGroup) }}
 {{- if hasKey .Values.redis.settings "maxmemory" }}{{ fail "Set redis.maxmemory instead of redis.settings.maxmemory" }}{{ end }}
 apiVersion: v1
 kind: ConfigMap
@@ -58,7 +60,7 @@ spec:
             - name: REDIS_HOSTS
               value: {{ include "simpul.redisHosts" . }}
             - name: REDIS_SETTINGS
-              value: {{ merge (dict "maxmemory" .Values.redis.maxmemory "appendfsync" (include "simpul.appendfsync" .)) .Values.redis.settings | toJson | quote }}
+              value: {{ mustMergeOverwrite $defaults (.Values.redis.settings | default dict) (dict "maxmemory" .Values.redis.maxmemory "appendfsync" (include "simpul.appendfsync" .)) | toJson | quote }}
             {{- if include "simpul.isIPv6" . }}
             # The probe uses 127.0.0.1, which every pod has.
             - name: REDIS_BIND

@@ -12,6 +12,7 @@ from simpul_server.cli.common import Failure, note
 from simpul_server.cli.host.local_redis import LocalRedis
 from simpul_server.cli.host.machine import REDIS_FOLDER, Machine, redis, replace_file
 from simpul_server.cli.host.redis_setup import SYNC_AT_ONCE, conf_text
+from simpul_server.store.latency_monitor import LATENCY_MONITOR, LATENCY_THRESHOLD, LATENCY_THRESHOLD_MS
 from simpul_server.store.replication_buffers import buffer_settings, bytes_of
 
 _BACKLOG, _OUTPUT_LIMIT = "repl-backlog-size", "client-output-buffer-limit"
@@ -21,6 +22,7 @@ _DEFAULTS = {
     "stop-writes-on-bgsave-error": "yes",
     "repl-diskless-sync-delay": "5",
     "maxmemory": "0",
+    LATENCY_THRESHOLD: "0",
     _BACKLOG: "1mb",
     _OUTPUT_LIMIT: "replica 256mb 64mb 60",
 }
@@ -65,6 +67,8 @@ def missing_settings(current: Mapping[str, str], accepted_risks: Collection[str]
     if current["appendonly"] == "yes" and current["stop-writes-on-bgsave-error"] == "yes":
         missing["stop-writes-on-bgsave-error"] = "no"
     missing |= {name: value for name, value in SYNC_AT_ONCE.items() if current[name] == _DEFAULTS[name]}
+    if not 0 < int(current[LATENCY_THRESHOLD]) <= LATENCY_THRESHOLD_MS:
+        missing |= LATENCY_MONITOR
 
     buffers = buffer_settings(bytes_of(current["maxmemory"]))
     if bytes_of(current[_BACKLOG]) < bytes_of(buffers[_BACKLOG]):
