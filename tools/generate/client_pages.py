@@ -26,7 +26,8 @@ from simpul.queue.topic_settings import TopicSettings
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
 from simpul.sqlalchemy import Outbox
-from simpul.steps.running_job import BatchEnd, PivotSteps, RetryingSteps, RunningJob, current_job
+from simpul.steps.running_job import BatchEnd, RunningJob, current_job
+from simpul.steps.step_variants import PivotSteps, RetryingSteps
 from simpul.steps.storage.journal import Signal
 from simpul.tasks.functions import TaskCall
 from simpul.tasks.jobs import BatchStatus, JobStatus

@@ -1,4 +1,5 @@
-"""Durable steps. `running_job` has the methods that a job calls, and `steps` takes each call through these packages:
+"""Durable steps. `running_job` and `step_variants` have the methods that a job calls, `job_calls` performs them in
+blocking or async code, and `steps` takes each call through these packages:
 
     calls/       steps with retries, children and cleanups, which have a flow of their own
     replay/      is the call new, replayed or repeated? Must the job wait for other code?

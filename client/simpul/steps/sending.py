@@ -6,6 +6,7 @@ because they may differ in each run.
 
 from __future__ import annotations
 
+import os
 from collections.abc import Collection, Sequence
 from contextlib import AbstractContextManager, nullcontext
 
@@ -15,12 +16,14 @@ from simpul.api_types import OutgoingMessage
 from simpul.queue.message import Source
 from simpul.queue.publishing import Published
 from simpul.queue.shared_headers import is_tracing_header
+from simpul.steps.job_calls import JobCalls
 from simpul.steps.lifecycle.activities import enclosing_steps
+from simpul.steps.lifecycle.run_states import Phase, Status
 from simpul.steps.replay.earlier_replies import Reply
 from simpul.steps.replay.sent_messages import SentMessages, digest_of
-from simpul.steps.running_job import loaded_sent_messages, sent_messages_of_job
+from simpul.steps.waiting.step_order import current
 from simpul.tasks import jobs
-from simpul.tasks.runtime_client import RuntimeClient
+from simpul.tasks.runtime_client import RuntimeClient, is_async_client
 from simpul.transport.call import Flow
 
 
@@ -65,7 +68,7 @@ def begin_publishing(
     client: RuntimeClient, topic: str, messages: Sequence[OutgoingMessage], *, generated: Collection[str] = ()
 ) -> Flow[Publishing]:
     """`generated` names what an integration sets anew in each run: "id", and its own headers."""
-    return Publishing((yield from loaded_sent_messages(client)), topic, messages, generated)
+    return Publishing((yield from _loaded_sent_messages(client)), topic, messages, generated)
 
 
 def batch_once(
@@ -77,7 +80,7 @@ def batch_once(
 ) -> Flow[jobs.CreatedBatch]:
     """Remembers a batch as a whole. The first message is its final job, and the others may have any order."""
     then, *members = messages
-    sent = yield from loaded_sent_messages(client)
+    sent = yield from _loaded_sent_messages(client)
     if sent is None:
         return (yield from create)
     digests = [digest_of(_identity_of(message)) for message in members]
@@ -104,7 +107,7 @@ def signal_once(
     """A retry may repeat a signal that is not `numbered`, because its job keeps only the first."""
     request = jobs.signal_request(source, job_id, name, data, numbered=numbered)
     signal = jobs.send_signal(source, request)
-    sent = yield from loaded_sent_messages(client)
+    sent = yield from _loaded_sent_messages(client)
     if sent is None:
         return (yield from signal)
     digest = sent.digest_of(
@@ -120,14 +123,14 @@ def signal_once(
 
 def forgotten_message(topic: str, job_id: str) -> OutgoingMessage | None:
     """For a job that is no longer kept. If an earlier run has enqueued it, the replay must do so again for a result."""
-    sent = sent_messages_of_job()
+    sent = _sent_messages_of_job()
     message = sent.replayed.pop((topic, job_id), None) if sent else None
     return None if message is None else replace(message, id=job_id, coalesce=None, max_delay_ms=None)
 
 
 def on_job_failed(topic: str, job_id: str) -> None:
     """Call this when a job turns out to have no result."""
-    if sent := sent_messages_of_job():
+    if sent := _sent_messages_of_job():
         sent.on_job_lost((topic, job_id))
 
 
@@ -135,6 +138,26 @@ def on_job_cancelled(topic: str, job_id: str) -> None:
     """A cancel inside a step is not repeated, so it must not lead to a new job."""
     if not enclosing_steps.get():
         on_job_failed(topic, job_id)
+
+
+def _sent_messages_of_job() -> SentMessages | None:
+    """None unless the caller belongs to the function of a job that can still be replayed from its journal."""
+    job = current.get(None)
+    if job is None or not job._run.has_function_begun or job._attempt.members or job.message.is_settled:
+        return None
+    run = job._run
+    is_running = run.phase is Phase.RUNNING and run.delivery.status is not Status.SUSPENDED and run.pid == os.getpid()
+    return job._calls.sent if is_running else None
+
+
+def _loaded_sent_messages(client: RuntimeClient) -> Flow[SentMessages | None]:
+    """For a message that `client` is about to send. None also inside a step, which a replay skips anyway."""
+    sent = None if enclosing_steps.get() else _sent_messages_of_job()
+    if sent is not None and sent.has_journal:
+        calls: JobCalls = current.get()._calls
+        can_await_worker = is_async_client(client) or not is_async_client(calls.run.client)
+        yield from calls.steps.before_send(can_await_worker=can_await_worker)
+    return sent
 
 
 def _identity_of(message: OutgoingMessage, generated: Collection[str] = ()) -> object:
