@@ -1,8 +1,4 @@
-"""Publishes, batches and signals as a client makes them: outside of a job's steps, a replay gets the earlier reply.
-
-Headers identify a message that has no id, because they may name its tenant. Its trace, delay and priority do not,
-because they may differ in each run.
-"""
+"""Publishes, batches and signals as a client makes them: outside of a job's steps, a replay gets the earlier reply."""
 
 from __future__ import annotations
 
@@ -15,12 +11,11 @@ from msgspec.structs import replace
 from simpul.api_types import OutgoingMessage
 from simpul.queue.message import Source
 from simpul.queue.publishing import Published
-from simpul.queue.shared_headers import is_tracing_header
 from simpul.steps.job_calls import JobCalls
 from simpul.steps.lifecycle.activities import enclosing_steps
 from simpul.steps.lifecycle.run_states import Phase, Status
-from simpul.steps.replay.earlier_replies import Reply
-from simpul.steps.replay.sent_messages import SentMessages, digest_of
+from simpul.steps.replay.message_identity import digest_of, identity_of, published_in, reply_of
+from simpul.steps.replay.sent_messages import NewMessages, SentMessages
 from simpul.steps.waiting.step_order import current
 from simpul.tasks import jobs
 from simpul.tasks.runtime_client import RuntimeClient, is_async_client
@@ -37,31 +32,35 @@ class Publishing:
     ) -> None:
         self._sent = sent
         self._topic = topic
-        self._results: dict[int, Published] = {}
-        self._digests: dict[int, str] = {}
-        """Of the missing messages, by their positions."""
+        self._generated = generated
+        self._count = len(messages)
+        self._replayed: dict[int, Published] = {}
+        """The results of earlier runs, by the positions of their messages."""
+        self.missing = list(messages)
+        if sent and sent.has_records:
+            self._replay(sent, messages)
+
+    def _replay(self, sent: SentMessages, messages: Sequence[OutgoingMessage]) -> None:
+        topic, generated = self._topic, self._generated
         for position, message in enumerate(messages):
             has_own_id = message.id is not None and "id" not in generated
-            digest = sent.digest_of("publish", topic, _identity_of(message, generated)) if sent else ""
-            if sent and (earlier := sent.earlier_reply(digest, has_own_id=has_own_id)):
-                self._results[position] = result = _published_in(earlier.reply)
+            if earlier := sent.earlier_reply(sent.digest_of_message(topic, message, generated), has_own_id=has_own_id):
+                self._replayed[position] = result = published_in(earlier.reply)
                 sent.on_enqueued(earlier.key, [(topic, result.id)])
                 sent.replayed[topic, result.id] = message
-            else:
-                self._digests[position] = digest
-        self.missing = [messages[position] for position in self._digests]
+        self.missing = [message for position, message in enumerate(messages) if position not in self._replayed]
 
     def in_flight(self) -> AbstractContextManager[None]:
         return self._sent.sending() if self._sent and self.missing else nullcontext()
 
     def complete(self, results: Sequence[Published]) -> list[Published]:
         """Returns the results of all messages."""
-        sent = self._sent
-        for (position, digest), result in zip(self._digests.items(), results, strict=True):
-            self._results[position] = result
-            if sent and (key := sent.remember(digest, _reply_of(result), outlasts_failure=False)):
-                sent.on_enqueued(key, [(self._topic, result.id)])
-        return [self._results[position] for position in range(len(self._results))]
+        if self._sent and results:
+            self._sent.remember_later(NewMessages(self._topic, self.missing, self._generated, results))
+        if not self._replayed:
+            return list(results)
+        new_results = iter(results)
+        return [self._replayed.get(position) or next(new_results) for position in range(self._count)]
 
 
 def begin_publishing(
@@ -83,18 +82,18 @@ def batch_once(
     sent = yield from _loaded_sent_messages(client)
     if sent is None:
         return (yield from create)
-    digests = [digest_of(_identity_of(message)) for message in members]
+    digests = [digest_of(identity_of(message)) for message in members]
     order = sorted(range(len(members)), key=digests.__getitem__)
-    digest = sent.digest_of("batch", topic, id, _identity_of(then), sorted(digests))
+    digest = sent.digest_of("batch", topic, id, identity_of(then), sorted(digests))
     key: str | None
     if earlier := sent.earlier_reply(digest, has_own_id=id is not None):
         key, (batch_id, then_id, replies) = earlier.key, earlier.reply
-        results = [_published_in(reply) for _, reply in sorted(zip(order, replies, strict=True))]
+        results = [published_in(reply) for _, reply in sorted(zip(order, replies, strict=True))]
         batch = jobs.CreatedBatch(batch_id, results, then_id, [])
     else:
         with sent.sending():
             batch = yield from create
-            replies = [_reply_of(batch.members[position]) for position in order]
+            replies = [reply_of(batch.members[position]) for position in order]
             key = sent.remember(digest, [batch.id, batch.then_id, replies], outlasts_failure=False)
     if key is not None:
         sent.on_enqueued(key, [(topic, batch.then_id), *((topic, member.id) for member in batch.members)])
@@ -158,22 +157,3 @@ def _loaded_sent_messages(client: RuntimeClient) -> Flow[SentMessages | None]:
         can_await_worker = is_async_client(client) or not is_async_client(calls.run.client)
         yield from calls.steps.before_send(can_await_worker=can_await_worker)
     return sent
-
-
-def _identity_of(message: OutgoingMessage, generated: Collection[str] = ()) -> object:
-    if message.id is not None and "id" not in generated:
-        return message.id, message.key, message.data
-    headers = message.headers or {}
-    names = sorted(name for name in headers if name not in generated and not is_tracing_header(name))
-    return {name: headers[name] for name in names}, message.key, message.data
-
-
-def _reply_of(result: Published) -> Reply:
-    return [result.id, result.dead] if result.duplicate else result.id
-
-
-def _published_in(reply: Reply) -> Published:
-    if isinstance(reply, str):
-        return Published(reply, duplicate=False)
-    message_id, is_dead = reply
-    return Published(message_id, duplicate=True, dead=is_dead)

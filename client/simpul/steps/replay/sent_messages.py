@@ -7,24 +7,24 @@ job may have rolled back the work that a message announces, so its retry must pu
 
 from __future__ import annotations
 
-import hashlib
 import threading
-from base64 import urlsafe_b64encode
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager, suppress
+from collections.abc import Collection, Iterable, Sequence
+from contextlib import AbstractContextManager, suppress
 
 import msgspec
 
 from simpul.api_types import SENT_RECORDS_BYTES_MAX, OutgoingMessage, RunJournal, StepRequest
 from simpul.error import SimpulError
 from simpul.errors import ReceiptExpired
+from simpul.queue.publishing import Published
 from simpul.queue.settling import delivery_of
-from simpul.steps.effects import Pending, Start, Wait
+from simpul.steps.effects import Pending, Start, Wait, Waiters
 from simpul.steps.lifecycle.activities import Activity
 from simpul.steps.lifecycle.delivery import journal_request
 from simpul.steps.lifecycle.run import Run
 from simpul.steps.lifecycle.run_states import Status
-from simpul.steps.replay.earlier_replies import DIGEST_CHARS, EarlierReplies, Entry, Reply
+from simpul.steps.replay.earlier_replies import EarlierReplies, Entry, Reply
+from simpul.steps.replay.message_identity import digest_of, identity_of, reply_of
 from simpul.steps.storage.writer import StepWriter
 from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
@@ -33,6 +33,10 @@ JobAddress = tuple[str, str]
 """A topic and an id."""
 
 _KEY_OVERHEAD_BYTES = len('"":,')
+_UNDIGESTED_BYTES_MAX = 1024 * 1024
+"""Most jobs never store a reply, so digests are computed only when needed, or to release this much memory."""
+_MESSAGE_OVERHEAD_BYTES = 256
+"""About what a message and its result take in memory besides the data."""
 _AFTER_FAILURE = Activity("sent messages", "record", None)
 _TOO_MANY = (
     "an earlier run has sent more messages outside of steps than its journal can remember, so this run may repeat "
@@ -40,8 +44,31 @@ _TOO_MANY = (
 )
 
 
-def digest_of(*content: object) -> str:
-    return urlsafe_b64encode(hashlib.sha256(msgspec.json.encode(content)).digest())[:DIGEST_CHARS].decode()
+class NewMessages(msgspec.Struct):
+    """What one call has published."""
+
+    topic: str
+    messages: Sequence[OutgoingMessage]
+    generated: Collection[str]
+    """What an integration sets anew in each run."""
+    results: Sequence[Published]
+
+
+class _Sending:
+    """A class, because a generator would cost more than all else that is done for a message."""
+
+    __slots__ = ("_in_flight", "_waiters")
+
+    def __init__(self, in_flight: set[object], waiters: Waiters) -> None:
+        self._in_flight = in_flight
+        self._waiters = waiters
+
+    def __enter__(self) -> None:
+        self._in_flight.add(self)
+
+    def __exit__(self, *_: object) -> None:
+        self._in_flight.discard(self)
+        self._waiters.notify()
 
 
 class SentMessages:
@@ -52,6 +79,8 @@ class SentMessages:
         """Whether the job had one when it was delivered."""
         self.is_loaded = not self.has_journal
         """Whether the records of all earlier runs are known."""
+        self.has_records = False
+        """Whether an earlier run has sent messages. It is known once `is_loaded`."""
         self.replayed: dict[JobAddress, OutgoingMessage] = {}
         """The messages that this run has not published, because an earlier one has."""
         self._run = run
@@ -61,6 +90,8 @@ class SentMessages:
         self._occurrences: dict[str, int] = {}
         """By digest, the last occurrence in any run."""
         self._keys_of_jobs: dict[JobAddress, str] = {}
+        self._undigested: list[NewMessages] = []
+        self._undigested_bytes = 0
         self._unstored: dict[str, Reply] = {}
         self._unstored_bytes = 0
         self._after_failure: dict[str, Reply] = {}
@@ -72,6 +103,9 @@ class SentMessages:
         """A dead letter keeps its journal, but the worker of a dead-letter topic sends messages of its own."""
         return digest_of("dead-topic" in self._run.attempt.message.headers, *message)
 
+    def digest_of_message(self, topic: str, message: OutgoingMessage, generated: Collection[str]) -> str:
+        return self.digest_of("publish", topic, identity_of(message, generated))
+
     # -- earlier runs
 
     def on_loaded(self, stored: RunJournal, earlier: EarlierReplies) -> None:
@@ -79,6 +113,7 @@ class SentMessages:
             if not self.is_loaded:
                 earlier.on_loaded(stored)
                 self._earlier, self._occurrences = earlier, earlier.occurrences.copy()
+                self.has_records = bool(stored.sent)
                 self.is_loaded = True
 
     def load(self, load_journal: Flow[None] | None, earlier: EarlierReplies) -> Flow[None]:
@@ -107,28 +142,46 @@ class SentMessages:
 
     # -- this run
 
-    @contextmanager
-    def sending(self) -> Iterator[None]:
+    def sending(self) -> AbstractContextManager[None]:
         """The job's next call waits until this block has ended."""
-        token = object()
-        self._sends_in_flight.add(token)
-        try:
-            yield
-        finally:
-            self._sends_in_flight.discard(token)
-            self._run.waiters.notify()
+        return _Sending(self._sends_in_flight, self._run.waiters)
 
     def remember(self, digest: str, reply: Reply, *, outlasts_failure: bool) -> str | None:
         """Returns the key of the reply, or None if there is no room for it."""
         with self._lock:
-            if self._unstored_bytes >= SENT_RECORDS_BYTES_MAX:
-                return None
-            self._occurrences[digest] = occurrence = self._occurrences.get(digest, 0) + 1
-            key = digest if occurrence == 1 else f"{digest}{occurrence}"
-            self._unstored[key] = reply
-            self._unstored_bytes += len(key) + len(msgspec.json.encode(reply)) + _KEY_OVERHEAD_BYTES
-        if outlasts_failure:
+            self._digest_messages()
+            key = self._add_unstored(digest, reply)
+        if outlasts_failure and key is not None:
             self._store_if_run_fails(key, reply)
+        return key
+
+    def remember_later(self, new: NewMessages) -> None:
+        size_bytes = _MESSAGE_OVERHEAD_BYTES * len(new.messages)
+        for message in new.messages:
+            size_bytes += len(message.data)
+        with self._lock:
+            self._undigested.append(new)
+            self._undigested_bytes += size_bytes
+            if self._undigested_bytes > _UNDIGESTED_BYTES_MAX:
+                self._digest_messages()
+
+    def _digest_messages(self) -> None:
+        """The caller holds the lock. The list is emptied last, because `is_stored` reads it without the lock."""
+        for new in self._undigested:
+            for message, result in zip(new.messages, new.results, strict=True):
+                digest = self.digest_of_message(new.topic, message, new.generated)
+                if (key := self._add_unstored(digest, reply_of(result))) is None:
+                    break
+                self._keys_of_jobs[new.topic, result.id] = key
+        self._undigested, self._undigested_bytes = [], 0
+
+    def _add_unstored(self, digest: str, reply: Reply) -> str | None:
+        if self._unstored_bytes >= SENT_RECORDS_BYTES_MAX:
+            return None
+        self._occurrences[digest] = occurrence = self._occurrences.get(digest, 0) + 1
+        key = digest if occurrence == 1 else f"{digest}{occurrence}"
+        self._unstored[key] = reply
+        self._unstored_bytes += len(key) + len(msgspec.json.encode(reply)) + _KEY_OVERHEAD_BYTES
         return key
 
     def on_enqueued(self, key: str, jobs: Iterable[JobAddress]) -> None:
@@ -136,15 +189,25 @@ class SentMessages:
 
     def on_job_lost(self, job: JobAddress) -> None:
         """The job will have no result. If this run fails before its next call, its retry needs a new job."""
+        with self._lock:
+            self._digest_messages()
         if (key := self._keys_of_jobs.get(job)) is not None:
             self._store_if_run_fails(key, None)
+
+    @property
+    def is_stored(self) -> bool:
+        """Whether `store` has nothing to do."""
+        return not (
+            self._sends_in_flight or self._undigested or self._unstored or self._after_failure or self._writes_in_flight
+        )
 
     def store(self) -> Flow[None]:
         """Call this before each call of the job, and before a suspension."""
         if sends := self._sends_in_flight.copy():
             yield Wait(self._run.waiters, lambda: sends.isdisjoint(self._sends_in_flight), self._run.patience_s)
-        if self._unstored or self._after_failure:
+        if self._undigested or self._unstored or self._after_failure:
             with self._lock:
+                self._digest_messages()
                 replies, is_too_large = self._unstored, self._unstored_bytes >= SENT_RECORDS_BYTES_MAX
                 self._unstored, self._after_failure, self._unstored_bytes = {}, {}, 0
             if replies:

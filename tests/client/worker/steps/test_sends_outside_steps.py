@@ -102,6 +102,32 @@ def test_replay_with_another_list_publishes_only_the_new_messages(sp: SimpulFixt
     assert ids[0].items() < ids[1].items()
 
 
+def test_message_is_remembered_as_it_was_sent_although_the_job_changes_its_objects(sp: SimpulFixture) -> None:
+    def invite(job: RunningJob) -> None:
+        guests, headers = [["ada"], ["bob"]], {"tenant": "acme"}
+        results = sp.topic("mails").publish_many(guests, headers=headers)
+        for changed in (guests[0], guests, headers, results):
+            changed.clear()
+        job.sleep("replies", 60)
+
+    start(sp, invite)
+    assert run_to_end(sp) == [["ada"], ["bob"]]
+
+
+def test_job_keeps_few_of_its_large_messages_in_memory_and_remembers_all(sp: SimpulFixture) -> None:
+    kept_bytes = []
+
+    def export(job: RunningJob) -> None:
+        for _ in range(12):
+            sp.topic("mails").publish("x" * 200_000)
+        kept_bytes.append(sum(len(message.data) for new in job._calls.sent._undigested for message in new.messages))
+        job.sleep("replies", 60)
+
+    start(sp, export)
+    assert len(run_to_end(sp)) == 12
+    assert max(kept_bytes) <= 1024 * 1024
+
+
 def test_message_of_one_tenant_is_not_taken_for_that_of_another(sp: SimpulFixture) -> None:
     pending = ["acme", "bolt"]
 
