@@ -33,6 +33,10 @@ class CancelledReplays:
         if not step.parents and can_react:
             self._cancelled[step.name] = failure_entry.name
 
+    @property
+    def is_watching(self) -> bool:
+        return bool(self._cancelled)
+
     def before(self, call: Activity, is_replayed: Callable[[Activity], bool]) -> Flow[None]:
         """Precedes every call. Raises Misfit for a new one if the job has left its branch."""
         if not self._cancelled or call.parents or is_replayed(call):

@@ -49,6 +49,10 @@ class LateClasses:
             if (classes, step.parents) not in self._watched:
                 self._watched[classes, step.parents] = _Replayed(step, entry_name, classes.loaded())
 
+    @property
+    def is_watching(self) -> bool:
+        return bool(self._watched)
+
     def before(self, call: Activity, is_replayed: Callable[[Activity], bool]) -> Flow[None]:
         """Precedes every call. Raises Misfit if the job may have left its branch."""
         if not self._watched or not self._with_new_class():

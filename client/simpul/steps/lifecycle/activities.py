@@ -79,7 +79,7 @@ class RunningSteps(dict[Activity, int]):
         self._waiters = waiters
 
     def encloses(self, activity: Activity) -> bool:
-        return any(parent in self for parent in activity.parents)
+        return not self.keys().isdisjoint(activity.parents)
 
     def names_beside(self, step: Activity) -> list[str]:
         """The other running steps. A redrive does not take them for a reaction to a failure of this one."""

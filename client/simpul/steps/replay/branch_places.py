@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import math
 from contextvars import ContextVar
-from typing import NamedTuple
+
+import msgspec
 
 from simpul.steps.lifecycle.activities import WAIT_FOR_ANY, Activity
 from simpul.steps.storage.journal import Journal
 
 
-class Place(NamedTuple):
+class Place(msgspec.Struct, frozen=True):
     """Each field is an index among the earlier steps, or -1 if there was no such call."""
 
     last_call: float = -1
@@ -22,7 +23,8 @@ class Place(NamedTuple):
     """Of the last stored sleep or wait that has returned."""
 
 
-_place: ContextVar[tuple[object, Place] | None] = ContextVar("simpul_place", default=None)
+_START = Place()
+_place: ContextVar[tuple[object, Place]] = ContextVar("simpul_place", default=(None, _START))
 
 
 class BranchPlaces:
@@ -39,11 +41,12 @@ class BranchPlaces:
         return self._indexes.get(entry_name, math.inf)
 
     def of_caller(self) -> Place:
-        run_token, place = _place.get() or (None, Place())
-        return place if run_token is self._run_token else Place()
+        run_token, place = _place.get()
+        return place if run_token is self._run_token else _START
 
     def on_return(self, call: Activity) -> None:
-        last_call, last_pause = self.of_caller()
+        place = self.of_caller()
+        last_call, last_pause = place.last_call, place.last_pause
         if not call.parents:
             last_call = self.index_of(call.name)
         if call.kind in ("sleep", "wait", WAIT_FOR_ANY):

@@ -47,6 +47,10 @@ class Moves:
         self._stored_names: dict[str, str] = {}
         """By the name of each call that has taken over an entry, in this run or an earlier one."""
 
+    @property
+    def has_any(self) -> bool:
+        return bool(self._stored_names)
+
     def on_loaded(self) -> None:
         for name, entry in self._journal.control_entries.items():
             result = self._journal.earlier_steps[name].result

@@ -85,9 +85,14 @@ class CancelledChildren:
 
     # -- the job's other calls
 
+    @property
+    def is_idle(self) -> bool:
+        """Whether `before` has nothing to do."""
+        return not (self._in_progress or self._cancelled or self._stopping)
+
     def before(self, call: Activity, on_ended: Callable[[Step], None]) -> Flow[None]:
         """Precedes every call. Returns once a new one may begin, or raises Suspended."""
-        if call.kind == "cleanup" or not (self._in_progress or self._cancelled or self._stopping):
+        if call.kind == "cleanup" or self.is_idle:
             return
         is_new = not self._journal.was_begun(call.name) and call.name not in self._journal.open_steps
         if call.task is not None and (is_new or self._counts[call.given_name] > 1):

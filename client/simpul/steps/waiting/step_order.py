@@ -11,6 +11,8 @@ from itertools import count
 from typing import Any, NamedTuple
 from weakref import ref
 
+import msgspec
+
 from simpul.steps.effects import LOOP_ITERATIONS, LetOthersRun, Pending
 from simpul.steps.waiting.busy_locks import POLL_S, BusyLocks
 from simpul.transport.call import Flow
@@ -31,7 +33,7 @@ class _Outcome(NamedTuple):
     released: Pending[None]
 
 
-class _Returned(NamedTuple):
+class _Returned(msgspec.Struct, frozen=True):
     position: int
     task: ref[asyncio.Task[Any]] | None
 
@@ -76,16 +78,20 @@ class LoopOrder:
 
     def wait(self, position: int, task: asyncio.Task[object], replayed_kind: str | None) -> Flow[None]:
         """Waits until the earlier steps of other tasks have returned, and the program has seen that."""
-        self._has_foreign_tasks |= not self._is_own(copy_context())
-        is_same_branch = self._last is _NOTHING_RETURNED or self._last.task == ref(task)
-        if is_same_branch and position == self._last.position + 1:
-            self._on_returned(position, ref(task))
+        if self.is_next(position, task):
+            self.on_returned(position, ref(task))
             return
         if not self._waiting:
             task.get_loop().call_soon(self._release_next, task.get_loop())
         released: Pending[None] = Pending()
         heapq.heappush(self._waiting, _Outcome(position, next(self._arrivals), ref(task), replayed_kind, released))
         yield released
+
+    def is_next(self, position: int, task: asyncio.Task[object]) -> bool:
+        """Whether this outcome may return at once. Call this in its task."""
+        self._has_foreign_tasks |= not self._is_own(copy_context())
+        last = self._last
+        return position == last.position + 1 and (last.task is None or last.task() is task)
 
     def until_quiet(self) -> Flow[None]:
         """Waits until no step is left to return, and the code after the last one has had time to start the next."""
@@ -105,7 +111,7 @@ class LoopOrder:
             last = self._last
             yield Sleep(POLL_S) if self._is_delayed else LetOthersRun(0)
 
-    def _on_returned(self, position: int, task: ref[asyncio.Task[Any]]) -> None:
+    def on_returned(self, position: int, task: ref[asyncio.Task[Any]]) -> None:
         self._last = _Returned(position, task)
         self._iterations = 0
 
@@ -139,7 +145,7 @@ class LoopOrder:
         is_held_back = self.loading or first.position > min(self._barriers, default=math.inf)
         if not is_held_back and ((is_next and self._is_job_idle(loop)) or self._iterations > LOOP_ITERATIONS):
             heapq.heappop(self._waiting)
-            self._on_returned(first.position, first.task)
+            self.on_returned(first.position, first.task)
             first.released.set(None)
         if self._waiting:
             loop.call_soon(self._release_next, loop)
