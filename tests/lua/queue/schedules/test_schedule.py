@@ -4,10 +4,18 @@ from tests.lua.runner import Runner, now_ms
 
 
 def test_an_update_keeps_the_next_tick_unless_the_times_change(run: Runner) -> None:
-    tick = now_ms(run) - 5
+    tick = now_ms(run) + 3_600_000
     run.schedule(tick)
     assert run.schedule(tick + 60_000, spec="another").fields == [b"%d" % tick]
     assert run.schedule(tick + 60_000, times="T2").fields == [b"%d" % (tick + 60_000)]
+
+
+def test_a_tick_that_is_due_outlasts_every_edit(run: Runner) -> None:
+    tick = now_ms(run) - 5
+    run.schedule(tick)
+    for edit in ({"spec": "another"}, {"times": "T2"}, {"times": "T3"}):
+        assert run.schedule(tick + 60_000, **edit).fields == [b"%d" % tick]
+    assert run.schedule(tick - 60_000, times="T4").fields == [b"%d" % (tick - 60_000)], "it catches up from earlier"
 
 
 def test_storing_a_schedule_after_the_clock_was_set_back_resets_its_next_tick(run: Runner) -> None:
