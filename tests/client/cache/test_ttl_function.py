@@ -1,6 +1,7 @@
 """The result of `cached` or `get_or_put` decides for how long it is stored."""
 
 import asyncio
+from contextlib import suppress
 from datetime import timedelta
 from functools import partial
 
@@ -30,20 +31,37 @@ async def test_get_or_put_stores_a_value_for_the_time_that_it_names(client, name
     assert round(await done(client.ttl(key)) / 3600) == 5
 
 
-@pytest.mark.parametrize(("ttl_of_empty", "kept"), [(0, ["row"]), (600, [])])
-async def test_ttl_of_zero_keeps_the_stale_value(asp, name, ttl_of_empty, kept):
-    results = [["row"], [], []]
+@pytest.mark.parametrize("ttl_of_empty", [0, -1, 600])
+async def test_result_replaces_the_stale_value_whatever_its_ttl(client, name, ttl_of_empty):
+    rows, is_down = ["row"], False
 
-    @asp.cached(name(), ttl=lambda rows: 0.001 if rows else ttl_of_empty, stale=600)
-    async def load() -> list[str]:
-        return results.pop(0)
+    def read() -> list[str]:
+        if is_down:
+            raise OSError("no database")
+        return list(rows)
+
+    load = client.cached(name(), ttl=lambda found: 0.001 if found else ttl_of_empty, stale=600)(
+        for_client(client, read)
+    )
 
     async def is_empty() -> bool:
-        return await load() == []
+        return await done(load()) == []
 
-    for _ in range(2):
-        await eventually(is_empty, "a refresh")
-    assert await load() == kept  # without a further result, the function fails
+    assert await done(load()) == ["row"]
+    rows.clear()
+    await eventually(is_empty, "a refresh")
+    is_down = True  # so a stale value would be served
+    with suppress(OSError):
+        assert await done(load()) == []
+
+
+async def test_refresh_with_a_ttl_of_zero_removes_the_fresh_value(client, name):
+    rows = ["row"]
+    load = client.cached(name(), ttl=lambda found: 600 if found else 0)(for_client(client, lambda: list(rows)))
+    assert await done(load()) == ["row"]
+    rows.clear()
+    assert await done(load.refresh()) == []
+    assert await done(load()) == []
 
 
 async def test_result_is_stored_for_the_time_that_it_names(client, name):
