@@ -128,8 +128,8 @@ class Simpul(CacheClient):
     ) -> Lock:
         """A semaphore with `limit` permits, of which this holder takes `permits`.
 
-        If `max_hold` is as long as `ttl`, the hold is not renewed. So `limit=5, ttl=1, max_hold=1` without a release
-        lets five holders begin in each second.
+        If `max_hold` is as long as `ttl`, a hold of `acquire()` is not renewed. So `limit=5, ttl=1, max_hold=1` without
+        a release lets five holders begin in each second.
         """
         require_finite("permits", permits)
         options = LockOptions(
