@@ -21,6 +21,7 @@ from simpul_server.error_registry import DecisionUnknown, NoSuchHold, NotCommitt
 from simpul_server.errors import SimpulError
 from simpul_server.keys import COUNTER_BITS
 from simpul_server.lock.context import LockContext
+from simpul_server.lock.events.lock_state import LockState
 from simpul_server.lock.fields import Token
 from simpul_server.lock.inspect import state_of
 from simpul_server.lock.lock_keys import LockKeys
@@ -110,8 +111,8 @@ async def force_release(locks: LockContext, request: ForceReleaseRequest, caller
         raise RequestIdReused(request_id=request.request_id)
     try:
         ended, upgraded = await _end(locks, place, holds, request.reason)
-        if not ended:
-            await state_of(locks, request.resource)  # if a jump of the clock hides the hold, this awaits the generation
+        # If a jump of the clock hides the hold, this read awaits the generation.
+        state = None if ended else await state_of(locks, request.resource)
         if upgraded:
             # These holds had a new token when they ended. Decide on that token too, so that no node restores them with
             # it.
@@ -122,7 +123,7 @@ async def force_release(locks: LockContext, request: ForceReleaseRequest, caller
         raise OutcomeUnknown(
             reason=f"the force-release was committed, but ending the hold failed: {error.code}"
         ) from error
-    if known is None and request.token is not None and not ended and not _is_old(locks, request.token):
+    if known is None and request.token is not None and state and not _may_be_forgotten(locks, state, request.token):
         raise _no_such_hold(request)
     await locks.catch_up.everywhere()  # the holder may ask any node, which must know the reason
     return ForceReleased(resource=request.resource, holds=[EndedHold(*hold) for hold in holds], more=more)
@@ -138,16 +139,15 @@ async def _holds_to_end(locks: LockContext, request: ForceReleaseRequest) -> tup
     )
     if holds:
         return holds, state.more and request.token is None
-    if request.owner is not None and request.token is not None and _is_old(locks, request.token):
-        # Redis may have lost the hold, and a missing node may bring it back. The decision prevents
-        # that.
+    if request.owner is not None and request.token is not None and _may_be_forgotten(locks, state, request.token):
+        # A missing node may bring the hold back. The decision prevents that.
         return ((request.owner, request.token),), False
     raise _no_such_hold(request)
 
 
-def _is_old(locks: LockContext, token: int) -> bool:
-    """Whether the token was granted in an earlier generation."""
-    return token >> COUNTER_BITS < locks.scripts.generation
+def _may_be_forgotten(locks: LockContext, state: LockState, token: int) -> bool:
+    """Whether Redis may have lost the hold with this token, and its lease may still run."""
+    return bool(state.forgotten_ms) and token >> COUNTER_BITS < locks.scripts.generation
 
 
 def _no_such_hold(request: ForceReleaseRequest) -> NoSuchHold:

@@ -116,6 +116,16 @@ class TestForcedReleases:
         assert (await one.ask("force_release", **ask, token=token))["holds"] == [{"owner": "alice", "token": token}]
         assert (await one.refusal("renew", resource="r", owner="alice", token=token)).code == "lock_lost"
 
+    async def test_a_hold_that_ended_before_a_failover_without_loss_is_not_released(
+        self, redis: Redis, one: LockNode
+    ) -> None:
+        token = await take(one)
+        await one.ask("release", resource="r", owner="alice")
+        redis.begin_generation(0)
+        refused = await one.refusal("force_release", resource="r", reason="why", owner="alice", token=token)
+        assert refused.code == "no_such_hold"
+        assert not one.locks.forced.has_ended(one.redis.keys.partition_of(b"r").lock + b"r", token)
+
 
 class TestListing:
     async def pages(self, listing: LockListing, prefix: str = "", limit: int = 100) -> list[list[str]]:
