@@ -150,6 +150,9 @@ def test_every_page_reports_a_lost_majority(page: Page, nodes: list[NodeProcess]
             expect(banner(page)).to_contain_text("a majority of the voters must run")
         open_page(page, "cluster")
         expect(page.locator('[data-title="Reaches Redis"]')).to_have_text(["unknown"] * 3)
+        expect(banner(page)).to_contain_text(f"Unreachable from this node: {nodes[1].name}, {nodes[2].name}.")
+        contacts = page.locator('[data-title="Last contact"]')
+        expect(contacts.filter(has_text="unreachable from this node")).to_have_count(2)
     expect(banner(page)).to_have_count(0)
 
 

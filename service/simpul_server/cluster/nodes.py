@@ -32,6 +32,8 @@ class ClusterNode(msgspec.Struct):
     """Partitions whose background tasks the node runs."""
     loaded: dict[str, str] | None = None
     """By script set: empty if all Redis primaries of the node have the scripts, else why not."""
+    is_unreachable: bool = False
+    """Whether the last request of the responding node to this one has failed. False while a leader responds."""
 
 
 async def reports_of(authority: Authority) -> dict[str, NodeView]:
@@ -48,7 +50,7 @@ def nodes_of(authority: Authority, reports: dict[str, NodeView]) -> dict[str, Cl
         node = state.nodes.get(member)
         if node is None:
             continue  # it is being registered
-        view = reports.get(member)
+        view, peer = reports.get(member), authority.member.transport.peers.get(member)
         nodes[url] = ClusterNode(
             name=node.name,
             votes=member in authority.member.members.voters,
@@ -60,6 +62,7 @@ def nodes_of(authority: Authority, reports: dict[str, NodeView]) -> dict[str, Cl
             lease_cover_ms=state.cover(member).lease_ms,
             partitions=[number for number, owner in enumerate(state.owners) if owner == member],
             loaded=view.loaded if view else None,
+            is_unreachable=not reports and peer is not None and peer.is_unreachable,
         )
     return nodes
 

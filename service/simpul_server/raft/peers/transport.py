@@ -189,6 +189,11 @@ class Peer:
         self._assembly = wire.Assembly()
         self._state = _PeerState.REACHABLE
 
+    @property
+    def is_unreachable(self) -> bool:
+        """Whether the last request to this peer has failed."""
+        return self._state is not _PeerState.REACHABLE
+
     def connect(self) -> Connection:
         connect_s = CONNECT_DEADLINES * self._transport.deadline_s
         return Connection(self._transport.network, self.url, wire.PARCEL_BYTES_MAX, connect_s=connect_s)
