@@ -41,3 +41,16 @@ def test_address_that_changes_before_the_first_paint_opens_its_page(browser: Bro
         page.add_init_script(CHANGE_ADDRESS_AFTER_FIRST_RENDER)
         page.goto("/")
         expect(page.get_by_role("heading", level=1)).to_have_text("Audit")
+
+
+def test_typed_address_with_slashes_means_the_whole_name(page: Page, node: NodeProcess) -> None:
+    node.ok("/lock/acquire", resource="billing/invoice:7", owner="erin", ttl_ms=600_000)
+    node.ok("/queue/publish", topic="eu/mails", id="2027/17", data=1)
+    page.goto("/#/locks/billing/invoice:7")
+    expect(page.get_by_role("region", name="Holders")).to_contain_text("erin")
+    page.goto("/#/topics/eu/mails")
+    expect(page.get_by_role("link", name="Ready")).to_have_text("Ready 1")
+    page.goto("/#/topics/eu/mails/job/2027/17")
+    expect(page.get_by_role("status")).to_contain_text("It is ready")
+    page.goto("/#/schedules/eu/mails")
+    expect(page.get_by_label("Topic", exact=True)).to_have_value("eu/mails")

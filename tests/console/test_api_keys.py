@@ -2,11 +2,13 @@
 
 from collections.abc import Iterator
 from functools import partial
+from urllib.parse import urlsplit
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from simpul_server.access.credential import Credential
+from tests.console.helpers import open_page
 from tests.harness.support import NodeProcess, cluster, redis_server
 
 pytestmark = pytest.mark.slow
@@ -45,10 +47,11 @@ def enter_key(page: Page, key: str) -> None:
     ("key", "reason"),
     [
         (ROOT_KEY[:-1], "is incomplete"),
+        ("wrong", "begins with simpul_"),
         (f"“{ROOT_KEY}”", "a character that no key has"),
         (f"{ROOT_KEY[:20]}\u200b{ROOT_KEY[20:]}", "a character that no key has"),
     ],
-    ids=["cut", "typographic quotes", "invisible character"],
+    ids=["cut", "any word", "typographic quotes", "invisible character"],
 )
 def test_invalid_key_is_reported_and_can_be_replaced(page: Page, key: str, reason: str) -> None:
     enter_key(page, key)
@@ -68,3 +71,13 @@ def test_key_that_is_revoked_while_a_page_is_open_is_reported(page: Page, protec
     protected_node.ok("/access/revoke-key", key_id=key.key_id)
     expect(page.get_by_role("alert")).to_contain_text("was revoked")
     expect(page.get_by_label("API key")).to_be_visible()
+
+
+def test_tab_without_a_key_does_not_repeat_its_refused_reads(page: Page) -> None:
+    paths: list[str] = []
+    page.on("request", lambda request: paths.append(urlsplit(request.url).path))
+    for name in ("now", "locks", "audit"):
+        open_page(page, name)
+        with page.expect_response("**/readyz"):  # it is polled as often as the other reads
+            expect(page).to_have_title(f"{name.title()} · Simpul")
+    assert not {"/locks", "/audit", "/history"} & set(paths)

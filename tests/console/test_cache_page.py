@@ -45,3 +45,16 @@ def test_keys_are_listed_by_prefix_across_pages_and_a_value_is_removed(page: Pag
     expect(page.get_by_role("heading", level=2)).to_contain_text(["This node", "Find a value", "Keys", "Remove many"])
     page.get_by_label("Begins with").clear()
     expect(keys).to_have_count(100)
+
+
+def test_short_prefix_is_refused_until_the_dialog_allows_it(page: Page, node: NodeProcess) -> None:
+    node.ok("/cache/put", key="u:1", value=1)
+    open_page(page, "caches")
+    page.get_by_role("button", name="Invalidate by prefix").click()
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_label("Prefix", exact=True).fill("u:")
+    dialog.get_by_role("button", name="Invalidate by prefix").click()
+    expect(dialog.get_by_role("alert")).to_contain_text("all: true")
+    dialog.get_by_label("all: true").check()
+    dialog.get_by_role("button", name="Invalidate by prefix").click()
+    expect(dialog.get_by_role("status")).to_have_text("1 value removed.")

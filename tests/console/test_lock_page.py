@@ -1,9 +1,10 @@
 """The page of a lock."""
 
 import pytest
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Browser, Page, Route, expect
 
 from tests.console.helpers import lock_waiter, open_page
+from tests.harness.clients.browser import TIMEOUT_MS
 from tests.harness.support import NodeProcess, wait_until
 
 pytestmark = pytest.mark.slow
@@ -66,3 +67,23 @@ def test_history_has_each_event_once_that_happens_while_the_page_connects(page: 
         expect(owners).to_have_text(["last"] * 2 + ["in stream and history"] * 2 + ["before stream"] * 2)
     finally:
         page.unroute_all(behavior="ignoreErrors")
+
+
+def test_semaphore_page_shows_its_limit_and_free_permits(page: Page, node: NodeProcess) -> None:
+    for owner in ("ada", "bob"):
+        node.ok("/lock/acquire", resource="printers", owner=owner, limit=5, ttl_ms=600_000)
+    open_page(page, "locks", "printers")
+    expect(page.get_by_text("2 of its 5 permits are held, and 3 are free.")).to_be_visible()
+
+
+def test_eight_open_lock_pages_all_load_and_show_their_events(browser: Browser, node: NodeProcess) -> None:
+    """A browser has six connections to a node."""
+    with browser.new_context(base_url=node.url) as context:
+        context.set_default_timeout(TIMEOUT_MS)
+        pages = [context.new_page() for _ in range(8)]
+        for number, page in enumerate(pages):
+            with page.expect_response("**/events?lock=*"):
+                page.goto(f"/#/locks/tab-{number}")
+        for number, page in enumerate(pages):
+            node.ok("/lock/acquire", resource=f"tab-{number}", owner="erin", ttl_ms=600_000)
+            expect(page.get_by_role("region", name="History")).to_contain_text("erin")

@@ -33,3 +33,16 @@ def test_filter_keeps_what_is_typed_during_updates(page: Page) -> None:
     field.press_sequentially("invo")
     expect(page.get_by_text("The topic invo has no schedules.")).to_be_visible()
     expect(field).to_have_value("invo")
+
+
+def test_run_now_on_a_topic_with_subscriptions_links_to_each_copy(page: Page, node: NodeProcess) -> None:
+    for subscription in ("mail", "search"):
+        node.ok("/queue/subscribe", topic="digests", subscription=subscription)
+    node.ok("/queue/schedule", topic="digests", name="daily", every_ms=86_400_000, data=1)
+    open_page(page, "schedules", "digests")
+    page.get_by_role("button", name="Run now").click()
+    dialog = page.get_by_role("dialog")
+    dialog.get_by_role("button", name="Run now").click()
+    expect(dialog.get_by_role("link")).to_have_text(["mail", "search"])
+    dialog.get_by_role("link", name="search").click()
+    expect(page.get_by_role("status")).to_contain_text("It is ready")

@@ -39,8 +39,25 @@ async def list_audit(access: AccessContext, visibility: Visibility, caller: Call
     """List recent actions on the cluster, and requests whose keys were refused."""
     entries, silent = await access.cluster_audit.latest()
     names = visibility.of(caller.access)
-    shown = [entry if names == ALL_NAMES or _is_visible(entry, names) else _hidden(entry) for entry in entries]
+    shown = [
+        entry if names == ALL_NAMES or _is_visible(entry, names) else _hidden(entry)
+        for entry in _without_repeats(entries)
+    ]
     return AuditPage(shown, [access.authority.member.name_of(node) for node in silent])
+
+
+def _without_repeats(entries: list[AuditEntry]) -> list[AuditEntry]:
+    """Merges the entries of a request that was repeated with its id into the newest. It is done if any of them is."""
+    merged: dict[object, AuditEntry] = {}
+    for position, entry in enumerate(entries):
+        has_id = "request_id" in entry.about.get("request", {})
+        identity = msgspec.json.encode([entry.key, entry.address, entry.action, entry.about]) if has_id else position
+        if newer := merged.get(identity):
+            outcome = "did" if entry.outcome == "did" else newer.outcome
+            merged[identity] = msgspec.structs.replace(newer, outcome=outcome, times=newer.times + 1)
+        else:
+            merged[identity] = entry
+    return list(merged.values())
 
 
 def _is_visible(entry: AuditEntry, names: VisibleNames) -> bool:

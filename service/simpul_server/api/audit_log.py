@@ -57,6 +57,8 @@ class AuditEntry(msgspec.Struct):
     about: dict[str, Any]
     """Contents of the request, or the reason for the refusal. If they have a name that the caller's scopes do not
     cover, there is `hidden: true` instead, and the `code` and `scope` of a refusal."""
+    times: int = 1
+    """How often the request was sent with the same `request_id`. The logs have a line for each time."""
 
 
 class _WriteBudget:

@@ -1,11 +1,14 @@
 // The button of an action, with its confirmation dialog.
 
 import { html, useEffect, useLayoutEffect, useRef, useState } from "./vendor/htm-preact.js";
-import { escaped } from "./escapes.js";
-import { Problem } from "./parts.js";
+import { Refusal } from "./api.js";
+import { doubtAbout, escaped } from "./escapes.js";
+import { Problem, count } from "./parts.js";
 import { DialogRequests } from "./request-ids.js";
 
 const NAMED_MAX = 10;
+// A list that keeps growing could otherwise never be removed.
+const GROWTH_TOLERATED = 1.1;
 
 /** The first texts, for a sentence of a dialog. */
 export function listed(texts, separator) {
@@ -23,25 +26,52 @@ function moveFocusToList(button) {
   if (document.activeElement === button) button.closest("[role=region]")?.focus({ preventScroll: true });
 }
 
-async function attempt({ check, run, requests }, values) {
-  await check?.({ isRepeat: requests.hasUnknownOutcome });
-  return run(values, requests.beginAttempt());
+const askAgain = (detail, action) => new Refusal({ title: "Nothing was changed yet.", detail, action }, 409);
+
+/** Throws once for each name that is probably mistyped. */
+function questionNames(asked, values) {
+  for (const { name } of asked.fields.filter((field) => !field.isLong && !field.isProse)) {
+    const doubt = doubtAbout(values[name]);
+    if (!doubt || asked.questioned.has(values[name])) continue;
+    asked.questioned.add(values[name]);
+    throw askAgain(doubt, "Correct it, or confirm again to use it as it is.");
+  }
 }
 
+/** Throws if there are clearly more than the dialog has asked about. It then asks about the new number. */
+async function countAgain(asked) {
+  const before = asked.total;
+  asked.total = Math.max(await asked.recount(), before);
+  if (asked.total > before * GROWTH_TOLERATED) throw askAgain(`There are ${count(asked.total)} now, and not ${count(before)}.`, "Confirm again to include them.");
+}
+
+async function attempt(asked, values) {
+  const { check, recount, run, requests } = asked;
+  questionNames(asked, values);
+  await check?.({ isRepeat: requests.hasUnknownOutcome });
+  if (recount && !requests.hasUnknownOutcome) await countAgain(asked);
+  return run(values, requests.beginAttempt(), asked.total);
+}
+
+const questionOf = ({ question, total }) => (typeof question === "function" ? question(total) : question);
+
 /**
- * A button with a confirmation dialog. `fields` are names and labels of required inputs, and `children` are other inputs.
+ * A button with a confirmation dialog. `fields` are names and labels of required inputs, which take names unless they are `isLong` or `isProse`.
+ * `children` are other inputs.
  * `run` gets their values and a `post` that is safe to repeat, and returns a sentence.
  * `check` runs before each attempt, and throws if the target is no longer the one that was shown.
  * Its `isRepeat` is true if an earlier attempt got no response, and so may have changed the target itself.
+ * For a removal of many, `total` is the page's count, and `recount` returns the present one. `question` is then a function of
+ * the count, and `run` gets the count as its third argument.
  * An open dialog keeps the `label`, `question`, `check` and `run` with which it was opened, whatever the page loads meanwhile.
  */
-export function Action({ label, question, fields = [], children, danger = false, disabled = false, canConfirm = true, check, run, onDone }) {
+export function Action({ label, question, fields = [], children, danger = false, disabled = false, canConfirm = true, total, recount, check, run, onDone }) {
   const button = useRef();
   const dialog = useRef();
   const asked = useRef();
   const [state, setState] = useState(null);
   const open = () => {
-    asked.current = { label, question, check, run, requests: new DialogRequests() };
+    asked.current = { label, question, fields, total, recount, check, run, questioned: new Set(), requests: new DialogRequests() };
     setState({});
   };
   useLayoutEffect(() => () => moveFocusToList(button.current), []);
@@ -66,7 +96,7 @@ export function Action({ label, question, fields = [], children, danger = false,
   return html`<button ref=${button} type="button" class=${danger ? "danger" : ""} disabled=${disabled} onClick=${open}>${label}</button>
     ${state && html`<dialog ref=${dialog} aria-label=${asked.current.label} onClose=${onClose} onKeyDown=${ignoreHeldEnter}>
       <form onSubmit=${submit}>
-        <p>${escaped(asked.current.question)}</p>
+        <p>${escaped(questionOf(asked.current))}</p>
         ${!state.done && fields.map(({ name, title, value = "", isLong }) => html`<label>${title}
           ${isLong ? html`<textarea name=${name} required rows="8" defaultValue=${value} />` : html`<input name=${name} required defaultValue=${value} />`}
         </label>`)}

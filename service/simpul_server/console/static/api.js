@@ -23,7 +23,7 @@ export const key = {
   },
 };
 
-/** The node's responses to reads that the key's scopes forbid, by request. Scopes never change, and each refusal is audited. */
+/** The node's responses to reads that the key's scopes forbid, by request. Scopes never change. */
 const forbidden = {
   all: () => JSON.parse(sessionStorage.getItem(FORBIDDEN)) ?? {},
   add(request, text) {
@@ -73,6 +73,8 @@ export class Refusal extends Error {
 }
 
 export const needsKey = (error) => ["key_missing", "key_unknown", "key_expired"].includes(error?.code);
+/** A cursor of a scan is valid only for one run of one Redis server. */
+export const hasStaleCursor = (error) => error?.code === "field_invalid" && error.field === "cursor";
 export const lacksScope = (error) => error?.code === "scope_missing";
 
 const UNREACHABLE = {
@@ -80,12 +82,21 @@ const UNREACHABLE = {
   detail: "The request got no response.",
   action: "Open the console of another node, or check the log of this one.",
 };
+const REMOVED_KEY = {
+  code: "key_unknown",
+  title: "The API key does not reach this node",
+  detail: "A proxy in between removes or replaces the header Authorization.",
+  action: "Let the proxy pass that header on, or open the node's own address.",
+};
 const UNSENDABLE_KEY = {
   code: "key_unknown",
   title: "Invalid API key",
   detail: "It contains a character that no key has, such as a typographic quote or an invisible one.",
   action: "Copy it again from the output of `simpul keys create`.",
 };
+
+/** A node takes any other text in the header for the credentials of a proxy, and says that the key is missing. */
+const unrecognizedKey = () => (key.get().startsWith("simpul_") ? REMOVED_KEY : { ...UNSENDABLE_KEY, detail: "A key begins with simpul_, and this text does not." });
 
 let abandonment = new AbortController();
 
@@ -131,17 +142,22 @@ function bodyOf({ response, text }) {
   } catch {
     throw new Refusal({ title: "Not a Simpul response", detail: text.slice(0, 200) }, response.status);
   }
-  if (!response.ok) throw new Refusal(body, response.status);
+  if (!response.ok) throw new Refusal(body.code === "key_missing" && key.get() ? unrecognizedKey() : body, response.status);
   return body;
 }
 
-/** Like `exchange`, but a read that the key's scopes forbid is sent only once. */
+/** The node's response that refuses the key itself. Entering another key reloads the page. */
+let refusalOfKey;
+
+/** Like `exchange`, but a read that the key does not allow is sent only once, because each refusal is audited. */
 async function read(path, options, signal) {
+  if (refusalOfKey && path !== "/readyz") return refusalOfKey;
   const request = `${path} ${options.body ?? ""}`;
   const known = forbidden.all()[request];
   if (known) return { response: new Response(null, { status: 403 }), text: known };
   const { response, text } = await exchange(path, options, signal);
   if (response.status === 403 && /"code":"scope_missing"/.test(text)) forbidden.add(request, text);
+  if (response.status === 401 && /"code":"key_(missing|unknown|expired)"/.test(text)) refusalOfKey = { response, text };
   return { response, text };
 }
 

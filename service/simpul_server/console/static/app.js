@@ -1,9 +1,11 @@
 // The console: a client of the API, served by every node at its root.
 
 import { html, render, useLayoutEffect, useState } from "./vendor/htm-preact.js";
+import { place } from "./addresses.js";
 import { BASE } from "./base-url.js";
 import { key, needsKey } from "./api.js";
 import { Banner } from "./banner.js";
+import { visibleName } from "./escapes.js";
 import { startHealthChecks, useHealth } from "./health.js";
 import { live } from "./live.js";
 import { Whole } from "./parts.js";
@@ -13,7 +15,8 @@ import { Workers } from "./workers.js";
 import { Lock, Locks, Waits } from "./locks.js";
 import { Caches } from "./caches.js";
 import { Schedules } from "./schedules.js";
-import { Audit, Cluster } from "./cluster.js";
+import { Cluster } from "./cluster.js";
+import { Audit } from "./audit.js";
 
 const PAGES = [
   ["now", "Now", Now],
@@ -26,21 +29,6 @@ const PAGES = [
   ["cluster", "Cluster", Cluster],
   ["audit", "Audit", Audit],
 ];
-
-/** An address that was typed or cut may have a % that begins no valid escape. It then stands for itself. */
-function decoded(text) {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
-
-/** `#/topics/orders/dead` shows the page Topics of "orders" and "dead". */
-function place() {
-  const [page, ...names] = location.hash.replace(/^#\/?/, "").split("/").map(decoded);
-  return { page: page || "now", names: names.filter(Boolean) };
-}
 
 function KeyForm() {
   const { error } = useHealth();
@@ -86,7 +74,7 @@ function Console() {
     </header>
     <${Banner} />
     <main tabindex="-1">
-      <h1>${One && names.length ? html`<${Whole}>${names[0]}<//>` : title}</h1>
+      <h1>${One && names.length ? html`<${Whole}>${visibleName(names[0])}<//>` : title}</h1>
       ${One && names.length ? html`<${One} key=${names[0]} names=${names} />` : html`<${List} key=${names[0]} names=${names} />`}
     </main>`;
 }

@@ -2,8 +2,8 @@
 
 import { html, useState } from "./vendor/htm-preact.js";
 import { get, lacksScope } from "./api.js";
-import { escaped } from "./escapes.js";
-import { Problem, Whole, count, plural } from "./parts.js";
+import { visibleName } from "./escapes.js";
+import { NameFilter, Problem, Whole, count, plural } from "./parts.js";
 import { useScan } from "./scan.js";
 
 const KEYS_AT_ONCE = 100;
@@ -35,9 +35,9 @@ function KeyList({ prefix, onPrefix, onKey }) {
     <p class="quiet">${isRunning && !error && "Searching Redis… "}Found ${plural(keys.length, "key")}${isDone ? "." : " so far; there may be more."}
       ${shown.length < keys.length && ` ${count(shown.length)} are shown.`}</p>
     <div class="actions prefixes">${longerPrefixes(prefix, keys).map(([longer, number]) => html`
-      <button onClick=${() => onPrefix(longer)}><code>${escaped(longer)}</code> (${count(number)}${!isDone && "+"})</button>`)}</div>
+      <button onClick=${() => onPrefix(longer)}><code>${visibleName(longer)}</code> (${count(number)}${!isDone && "+"})</button>`)}</div>
     <ul class="keys" aria-label="Listed keys">${shown.map((key) => html`
-      <li key=${key}><button onClick=${() => onKey(key)}><code><${Whole}>${key}<//></code></button></li>`)}</ul>
+      <li key=${key}><button onClick=${() => onKey(key)}><code><${Whole}>${visibleName(key)}<//></code></button></li>`)}</ul>
     ${hasMore && html`<button disabled=${isRunning} onClick=${showMore}>Show more</button>`}</div>`;
 }
 
@@ -50,7 +50,7 @@ export function CacheKeys({ changes, onRefresh, onKey }) {
   };
   return html`<section><h2>Keys</h2>
     <form class="filters" onSubmit=${refresh}>
-      <label>Begins with <input value=${prefix} onInput=${(event) => setPrefix(event.target.value)} /></label><button>Refresh</button>
+      <${NameFilter} label="Begins with" value=${prefix} onChange=${setPrefix} /><button>Refresh</button>
     </form>
     <${KeyList} key=${`${changes} ${prefix}`} prefix=${prefix} onPrefix=${setPrefix} onKey=${onKey} /></section>`;
 }

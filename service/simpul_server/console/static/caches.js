@@ -4,9 +4,9 @@ import { html, useEffect, useRef, useState } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
 import { getMetrics, lacksScope, post } from "./api.js";
 import { CacheKeys } from "./cache-keys.js";
-import { escaped } from "./escapes.js";
+import { visibleName } from "./escapes.js";
 import { EVERY_MS, useLive } from "./live.js";
-import { Json, Problem, count, plural } from "./parts.js";
+import { Doubt, Json, Problem, count, plural } from "./parts.js";
 import { replaced } from "./shown.js";
 
 // The node renders all its metrics for each request.
@@ -47,15 +47,15 @@ function Value({ cacheKey, found, onDone }) {
       throw replaced(`${cacheKey} has been overwritten`);
     }
   };
-  if (!found.found) return html`<p role="status">There is no value for ${escaped(cacheKey)}.</p>`;
+  if (!found.found) return html`<p role="status">There is no value for ${visibleName(cacheKey)}.</p>`;
   return html`<section class="found" role="status"><${Json} value=${found} />
-    <${Action} label="Invalidate" danger question=${`Remove ${cacheKey} from all nodes?`} run=${remove} onDone=${onDone} /></section>`;
+    <${Action} label="Invalidate" danger question=${`Remove ${visibleName(cacheKey)} from all nodes?`} run=${remove} onDone=${onDone} /></section>`;
 }
 
-async function invalidateMatching(selector, post) {
+async function invalidateMatching({ all, ...selector }, post) {
   let removed = 0;
   for (;;) {
-    const { invalidated, more } = await post("/cache/invalidate", selector);
+    const { invalidated, more } = await post("/cache/invalidate", all ? { ...selector, all: true } : selector);
     removed += invalidated;
     if (!more) return `${plural(removed, "value")} removed.`;
   }
@@ -63,22 +63,24 @@ async function invalidateMatching(selector, post) {
 
 const SELECTORS = [["tag", "Tag"], ["prefix", "Prefix"]];
 
+/** The value of one key. It is read once, and again after an outage. Another choice makes a new component. */
+function Lookup({ cacheKey, onDone }) {
+  const [{ found, error }, setOutcome] = useState({});
+  const read = () => post("/cache/get", { key: cacheKey, consistency: "strong" }).then((value) => setOutcome({ found: value }), (refusal) => setOutcome({ error: refusal }));
+  useEffect(() => {
+    if (found || (error && !error.isOutage)) return undefined;
+    const timer = setTimeout(read, error ? EVERY_MS : 0);
+    return () => clearTimeout(timer);
+  }, [found, error]);
+  return html`<div><${Doubt} name=${cacheKey} /><${Problem} error=${error} />
+    ${found && html`<${Value} cacheKey=${cacheKey} found=${found} onDone=${onDone} />`}</div>`;
+}
+
 export function Caches() {
-  const [asked, setAsked] = useState({});
+  const [asked, setAsked] = useState({ number: 0 });
   const [changes, setChanges] = useState(0);
   const keyField = useRef();
-  const find = async (cacheKey) => {
-    try {
-      setAsked({ cacheKey, found: await post("/cache/get", { key: cacheKey, consistency: "strong" }) });
-    } catch (error) {
-      setAsked({ cacheKey, error });
-    }
-  };
-  useEffect(() => {
-    if (!asked.error?.isOutage) return undefined;
-    const timer = setTimeout(() => find(asked.cacheKey), EVERY_MS);
-    return () => clearTimeout(timer);
-  }, [asked]);
+  const find = (cacheKey) => setAsked(({ number }) => ({ cacheKey, number: number + 1 }));
   const onSubmit = (event) => {
     event.preventDefault();
     find(new FormData(event.target).get("key"));
@@ -95,10 +97,10 @@ export function Caches() {
   return html`<div><${Statistics} />
     <section><h2>Find a value</h2>
     <form class="filters" onSubmit=${onSubmit}><label>Cache key <input name="key" ref=${keyField} required /></label><button>Find</button></form>
-    <${Problem} error=${asked.error} />
-    ${asked.found && html`<${Value} cacheKey=${asked.cacheKey} found=${asked.found} onDone=${refresh} />`}</section>
+    ${asked.cacheKey && html`<${Lookup} key=${asked.number} cacheKey=${asked.cacheKey} onDone=${refresh} />`}</section>
     <${CacheKeys} changes=${changes} onRefresh=${refresh} onKey=${onKey} />
     <h2>Remove many</h2>
     <div class="actions">${SELECTORS.map(([name, title]) => html`<${Action} label=${`Invalidate by ${name}`} danger fields=${[{ name, title }]}
-      question=${`Remove all values with this ${name} from all nodes? They are not counted first.`} run=${invalidateMatching} onDone=${refresh} />`)}</div></div>`;
+      question=${`Remove all values with this ${name} from all nodes? They are not counted first.`} run=${invalidateMatching} onDone=${refresh}>
+      ${name === "prefix" && html`<label class="choice"><input type="checkbox" name="all" /> Allow one or two characters (all: true)<small>Such a prefix may match nearly every key.</small></label>`}<//>`)}</div></div>`;
 }

@@ -1,11 +1,11 @@
-// Nodes, generations, scripts, and who did what.
+// Nodes, Redis servers, generations and scripts.
 
 import { html } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
 import { BASE } from "./base-url.js";
 import { get } from "./api.js";
 import { useLive } from "./live.js";
-import { ACTIONS, Advice, Json, Name, Problem, Table, duration, moment } from "./parts.js";
+import { ACTIONS, Advice, Json, Problem, Table, duration, moment } from "./parts.js";
 
 const byId = (object) => Object.entries(object).map(([id, row]) => ({ id, ...row }));
 
@@ -72,6 +72,7 @@ function lastContactOf(node, cluster) {
   if (node.heard_ms != null) return `${duration(node.heard_ms)} ago`;
   const hasReports = Object.values(cluster.nodes).some((other) => other.heard_ms != null);
   if (hasReports) return "none with this leader";
+  if (node.is_unreachable) return html`<strong>unreachable from this node</strong>`;
   return cluster.leader ? "unknown: the leader does not respond" : "unknown: no leader";
 }
 
@@ -106,21 +107,4 @@ export function Cluster() {
     <${Table} label="Generations" rows=${value.generations} none="None." idOf=${(row) => row.number} columns=${[
       ["Number", (row) => row.number, true], ["Started", (row) => moment(row.at_ms)], ["Reason", (row) => row.why]]} />
     <details><summary>Settings</summary><${Json} value=${value.settings} /></details>`;
-}
-
-const aboutWhat = ({ topic, resource, name, tag, prefix, key_id, version, hidden }) => topic ?? resource ?? name ?? tag ?? prefix ?? key_id ?? version ?? (hidden ? "hidden from this key" : "–");
-
-export function Audit() {
-  const { value, error } = useLive(() => get("/audit"), []);
-  return html`<p>Admin actions and refused API keys. The audit log on each node's disk has more.</p>
-    ${value?.silent.length > 0 && html`<p role="alert">${value.silent.join(", ")}: no response, so entries from there are missing.</p>`}
-    <${Table} label="Audit" rows=${value?.entries} error=${error} none="Nothing since the nodes started." idOf=${(row) => `${row.node} ${row.at} ${row.action}`} columns=${[
-      ["When", (row) => moment(Date.parse(row.at))],
-      ["Action", (row) => html`${{ refused: "refused ", unknown: "outcome unknown: " }[row.outcome]}<${Name}>${row.action}<//>`],
-      ["API key", (row) => row.key ?? "–"],
-      ["Target", (row) => html`<${Name}>${String(aboutWhat(row.about.request ?? row.about))}<//>`],
-      ["From", (row) => row.address],
-      ["Node", (row) => row.node],
-      ["Details", (row) => html`<details><summary class="name">more</summary><${Json} value=${row} /></details>`],
-    ]} />`;
 }

@@ -5,21 +5,32 @@ import { Action } from "./action.js";
 import { post } from "./api.js";
 import { distinguished } from "./group-names.js";
 import { Hints } from "./hints.js";
-import { Failure, Redrive, purge } from "./messages.js";
+import { Redrive, purge } from "./messages.js";
 import { useLive } from "./live.js";
-import { ACTIONS, Link, Problem, Table, count, moment, pathOfJob, plural } from "./parts.js";
+import { ACTIONS, Link, Problem, Table, Whole, count, moment, pathOfJob, plural } from "./parts.js";
 import { checkGroup } from "./shown.js";
 
 // Grouping reads every dead letter, up to 250,000. So more letters are grouped less often.
 const EVERY_MS = 30_000;
 const LETTERS_PER_INTERVAL = 25_000;
 const SLOWDOWN_MAX = 10;
-const NAME_CHARS_MAX = 500;
 
 function withDistinctNames(groups) {
   const errors = distinguished(groups.map((group) => group.error));
   const reasons = distinguished(groups.map((group) => group.reason));
   return groups.map((group, at) => ({ ...group, error: errors[at], reason: reasons[at] }));
+}
+
+/** It is not cut, because its end may be all that distinguishes it. */
+function GroupName({ group: { error, reason } }) {
+  const whole = (text) => html`<div class="excerpt whole"><${Whole}>${text}<//></div>`;
+  return html`${whole(error || reason)}${error && reason && html`<small>${whole(reason)}</small>`}`;
+}
+
+/** A group that is no longer listed is no larger than the last one that is. */
+async function countOf(about, name) {
+  const { groups, others } = await post("/queue/dead-groups", about);
+  return groups.find(({ group }) => group === name)?.count ?? Math.min(others, groups.at(-1)?.count ?? 0);
 }
 
 function ForGroup({ about, group, onDone }) {
@@ -30,12 +41,13 @@ function ForGroup({ about, group, onDone }) {
   const check = () => isListed && checkGroup(about, group);
   // The letters of a redrive whose response was lost may have been delivered again because of it.
   const checkRedrive = ({ isRepeat }) => !isRepeat && check();
-  const remove = (_, post) => purge(post, { ...which, state: "dead" }, group.count);
-  const them = `${plural(group.count, "dead letter")} with errors like “${(group.error || group.reason).slice(0, NAME_CHARS_MAX)}”`;
+  const remove = (_, post, total) => purge(post, { ...which, state: "dead" }, total);
+  const recount = isListed ? undefined : () => countOf(about, group.group);
+  const them = (total) => `${plural(total, "dead letter")} with errors like “${group.error || group.reason}”${group.error && ` (${group.reason})`}`;
   return html`<div class="actions">
     <${Link} class="button" to=${pathOfJob(about, group.ids[0])}>See one<//>
-    <${Redrive} label="Redrive group" question=${`Deliver ${them} again?${later}`} which=${which} most=${group.count} check=${checkRedrive} onDone=${onDone} />
-    <${Action} label="Remove group" danger question=${`Remove ${them} permanently?${later}`} check=${check} run=${remove} onDone=${onDone} />
+    <${Redrive} label="Redrive group" question=${`Deliver ${them(group.count)} again?${later}`} which=${which} most=${group.count} check=${checkRedrive} onDone=${onDone} />
+    <${Action} label="Remove group" danger question=${(total) => `Remove ${them(total)} permanently?${later}`} total=${group.count} recount=${recount} check=${check} run=${remove} onDone=${onDone} />
   </div>`;
 }
 
@@ -49,7 +61,7 @@ export function DeadGroups({ about, total, changes, onChange }) {
     <${Problem} error=${error} />
     ${!error && html`<${Table} label="By error" rows=${groups} none="None." idOf=${(group) => group.group} columns=${[
       ["Letters", (group) => html`<strong>${count(group.count)}</strong>`, true],
-      ["Error", (group) => html`<${Failure} ...${group} />`],
+      ["Error", (group) => html`<${GroupName} group=${group} />`],
       ["Last", (group) => html`${moment(group.last_ms)}${group.count > 1 && html`<small>first\u00a0${moment(group.first_ms)}</small>`}`],
       [ACTIONS, (group) => html`<${ForGroup} about=${about} group=${group} onDone=${onChange} />`],
     ]} />`}

@@ -16,3 +16,18 @@ export const escaped = (text) => (typeof text === "string" ? text.replaceAll("\r
 
 /** The result is JSON with the same meaning. */
 export const escapedJson = (json) => json.replace(CONTROL, jsonEscapeOf);
+
+/** White space at either end of a name, and characters without width. */
+const HIDDEN = /^\s+|\s+$|[\u200b\u2060\ufeff]/g;
+
+/** A name that cannot be taken for another one which differs only in invisible characters. */
+export function visibleName(name) {
+  const marksOf = (characters) => [...characters].map((character) => (character === " " ? "␣" : escapeOf(character))).join("");
+  return typeof name === "string" ? escaped(name.replace(HIDDEN, marksOf)) : name;
+}
+
+/** A sentence about a typed name that has such characters, as after a paste. Nothing for any other name. */
+export function doubtAbout(name) {
+  const plain = name.replace(HIDDEN, "");
+  return plain === name ? undefined : `“${visibleName(name)}” is not “${escaped(plain)}”: white space and invisible characters are part of a name.`;
+}

@@ -31,6 +31,6 @@ export function ForceRelease({ resource, holders, holderCount, onDone }) {
     return sentences.filter(Boolean).join(" ");
   };
   const others = holderCount > holders.length ? ` ${plural(holderCount - holders.length, "further hold", "stay")}.` : "";
-  return html`<${Action} label="Force release" danger fields=${[{ name: "reason", title: "Reason, for the history and the audit log" }]}
+  return html`<${Action} label="Force release" danger fields=${[{ name: "reason", title: "Reason, for the history and the audit log", isProse: true }]}
     question=${`Take ${resource} away from ${namesOf(holders)}? A holder may still be working.${others}`} run=${release} onDone=${onDone} />`;
 }

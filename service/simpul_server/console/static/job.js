@@ -3,7 +3,7 @@
 import { html, useState } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
 import { parse, post, stringify } from "./api.js";
-import { escaped } from "./escapes.js";
+import { escaped, visibleName } from "./escapes.js";
 import { Hints } from "./hints.js";
 import { Cancel } from "./cancel.js";
 import { failedStepOf, unstoredFailedStepOf } from "./failed-step.js";
@@ -11,6 +11,7 @@ import { History, UNFINISHED } from "./history.js";
 import { ForSome, RESTART_EFFECT, RedriveSome, attemptsOf, describe, failureOf, isMovedLetter, listOf, redrive, sourceOf } from "./messages.js";
 import { useLive } from "./live.js";
 import { Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, preciseDuration, titleOf } from "./parts.js";
+import { Published } from "./published.js";
 import { originOf } from "./relatives.js";
 import { checkMessages } from "./shown.js";
 import { Timeline, spanOfJob } from "./timeline.js";
@@ -100,7 +101,7 @@ function Facts({ about, job }) {
     ["Published", moment(ts * 1000)],
     ["Duration", job.journal && `${preciseDuration(toMs - fromMs)}, including all waits and attempts`],
     ["Expires", job.expires_ms && moment(job.expires_ms)],
-    ["Ordering key", key && code(key)],
+    ["Ordering key", key && code(visibleName(key))],
     ["Priority", priority],
     ["Batch", job.batch && code(job.batch)],
     ["Attempts", attemptsOf(job)],
@@ -133,7 +134,7 @@ function Actions({ about, job, onDone }) {
     const notes = stringify(parse(data)) === stringify(message.data) ? message.notes : undefined;
     const options = { notes, headers, key: message.key, priority: message.priority, keep_finished_ms: job.keep_finished_ms ?? undefined };
     const published = await post("/queue/publish", { topic: about.topic, data: parse(data), ...options });
-    return html`Published as <${JobLink} topic=${about} id=${published.id} />.`;
+    return html`<${Published} topic=${about.topic} id=${published.id} />`;
   };
   const reach = about.subscription ? `, for every subscription of ${about.topic}` : "";
   const copyQuestion = `Publish a new message with this content${reach}? It does not inherit a delay or an expiry. The old one stays where it is.`;

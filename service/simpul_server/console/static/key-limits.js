@@ -4,7 +4,7 @@ import { html, useState } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
 import { post } from "./api.js";
 import { useCursor, useLive } from "./live.js";
-import { Name, Table, count, plural, titleOf } from "./parts.js";
+import { Name, NameFilter, Table, count, plural, titleOf } from "./parts.js";
 import { numberOf } from "./setting-values.js";
 
 const HINTS = {
@@ -48,7 +48,7 @@ export function KeyLimits({ about, total, changes, onChange }) {
   const limitColumn = (name) => [name, (row) => (row[name] === null ? "as the topic" : count(row[name])), true];
   return html`<section><h2>Limits of ${plural(total, "key")}</h2>
     <form class="filters" onSubmit=${(event) => event.preventDefault()}>
-      <label>Only the key <input value=${key} onInput=${(event) => setKey(event.target.value)} /></label>
+      <${NameFilter} label="Only the key" value=${key} onChange=${setKey} />
     </form>
     <${Table} label="Limits of keys" rows=${rows} error=${error} idOf=${(row) => row.key} none=${key ? "This key has no limits of its own." : "This page has no keys."} columns=${[
       ["Key", (row) => html`<${Name}>${row.key}<//>`],

@@ -1,7 +1,7 @@
 // Keeps the data of a page up to date, and records how old it is.
 
 import { html, useCallback, useEffect, useMemo, useRef, useState } from "./vendor/htm-preact.js";
-import { Refusal, needsKey } from "./api.js";
+import { Refusal, hasStaleCursor, needsKey } from "./api.js";
 
 export const EVERY_MS = 2000;
 const TICK_MS = 1000;
@@ -113,23 +113,26 @@ export function useLive(load, inputs, everyMs = EVERY_MS, changes = 0, slowdown 
 /** A part that an outage has kept from loading may load behind a dialog, or inside one. */
 const mustNotChange = (part) => (part.error && part.loadedAtMs === undefined ? isResting() : mustStay());
 
-function Pager({ cursors, next, isEmpty, onMove }) {
+function Pager({ cursors, next, isEmpty, error, onMove }) {
   const isFirst = cursors.length === 1;
   const back = () => onMove(cursors.slice(0, -1));
   const isPastTheEnd = isEmpty && !next && !isFirst;
   useEffect(() => {
     if (isPastTheEnd) back();
   }, [isPastTheEnd]);
+  useEffect(() => {
+    if (hasStaleCursor(error) && !isFirst) onMove([""]);
+  }, [error]);
   return html`<nav class="pager" aria-label="Pagination">
     <button disabled=${isFirst} onClick=${back}>Previous</button>
     <button disabled=${!next} onClick=${() => onMove([...cursors, next])}>Next</button>
   </nav>`;
 }
 
-/** Cursor-based pagination. `pager` takes the next cursor and the page's rows, and leaves a last page that has become empty. */
+/** Cursor-based pagination. `pager` takes the next cursor, and the page's rows and error. It leaves a page that has become empty or stale. */
 export function useCursor(inputs) {
   const [cursors, setCursors] = useState([""]);
   useEffect(() => setCursors([""]), inputs);
-  const pager = (next, rows) => html`<${Pager} cursors=${cursors} next=${next} isEmpty=${rows?.length === 0} onMove=${setCursors} />`;
+  const pager = (next, rows, error) => html`<${Pager} cursors=${cursors} next=${next} error=${error} isEmpty=${rows?.length === 0} onMove=${setCursors} />`;
   return [cursors.at(-1), pager];
 }

@@ -2,7 +2,7 @@
 
 import { html, useMemo, useState } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
-import { post, stringify } from "./api.js";
+import { get, nameIn, post, stringify } from "./api.js";
 import { escaped } from "./escapes.js";
 import { Hints, withHints } from "./hints.js";
 import { Cancel } from "./cancel.js";
@@ -151,7 +151,7 @@ export const failureOf = ({ reason, error, traceback, waits, message: { headers 
   traceback: traceback ?? headers["dead-traceback"],
 });
 
-export const Failure = ({ reason, error }) => html`<${Excerpt}>${error || reason}<//>${error && reason && html`<small><${Excerpt}>${reason}<//></small>`}`;
+const Failure = ({ reason, error }) => html`<${Excerpt}>${error || reason}<//>${error && reason && html`<small><${Excerpt}>${reason}<//></small>`}`;
 
 const removalNote = (state) => (state === "dead" || state === "finished" ? "" : " Unlike a cancel, this does not start a job's cleanups.");
 
@@ -198,12 +198,14 @@ function ForAll({ about, state, counts, letters, rows, onDone }) {
   const sendBack = `Send every dead letter in ${titleOf(about)} back to the topic in which it died? That includes ${sourcesOf(letters)}, and any other topic whose letters are here when you confirm.`;
   const redriveQuestion = ids ? `Deliver ${them} again?` : `Deliver the oldest ${plural(total ?? 0, "dead letter")} of ${titleOf(about)} again?`;
   const kickQuestion = `Deliver ${them} now?${later}${ids ? "" : ` This takes the first ${count(PER_REQUEST)}.`} ${KICK_LIMIT}`;
-  const purgeAll = (_, post) => (ids ? purgeShown(post, about, ids.map((id) => ({ id, state }))) : purge(post, { ...about, state }, total));
+  const purgeQuestion = (counted) => `Remove ${them} permanently?${scopeOf(about, state, counted, ids).later} This cannot be undone.${removalNote(state)}`;
+  const purgeAll = (_, post, counted) => (ids ? purgeShown(post, about, ids.map((id) => ({ id, state }))) : purge(post, { ...about, state }, counted));
+  const recount = ids ? undefined : async () => (await get(nameIn("/queue", about.topic), { subscription: about.subscription }))[state];
   return html`
     ${state === "dead" && html`<${Redrive} label="Redrive all" question=${redriveQuestion} which=${{ ...about, ids }} most=${total} ...${shared} disabled=${!total} />`}
     ${counts && letters.length > 0 && html`<${Redrive} label="Redrive all" question=${sendBack} which=${about} most=${counts.ready + counts.waiting + counts.dead} onDone=${onDone} />`}
     ${state === "delayed" && html`<${Action} label="Deliver all now" question=${kickQuestion} run=${(_, post) => kick(post, about, ids)} ...${shared} />`}
-    <${Action} label="Purge" danger question=${`Remove ${them} permanently?${later} This cannot be undone.${removalNote(state)}`} run=${purgeAll} ...${shared} disabled=${total === 0} />`;
+    <${Action} label="Purge" danger question=${purgeQuestion} total=${total ?? 0} recount=${recount} run=${purgeAll} ...${shared} disabled=${total === 0} />`;
 }
 
 function timeOf(state, row, nowMs) {

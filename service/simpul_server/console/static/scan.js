@@ -1,7 +1,7 @@
 // Lists whose pages each scan a part of Redis, and may be empty without being the last.
 
 import { useEffect, useState } from "./vendor/htm-preact.js";
-import { get } from "./api.js";
+import { get, hasStaleCursor } from "./api.js";
 import { EVERY_MS, mustStay, sleep, usePart } from "./live.js";
 
 // These pauses limit a scan to 50,000 keys a second. A page of cache keys examines 1,000, and a page of locks 5,000.
@@ -15,6 +15,7 @@ const REST_MAX_MS = 60_000;
 /**
  * A scan that is not repeated. Its state begins as `start`, which has a `cursor` and the number of rows `wanted`.
  * `addPage(scan)` returns the state after the next page, and `countOf(scan)` the rows so far. It goes on after an outage.
+ * After a failover it begins again, so `addPage` must expect rows that it already has.
  */
 export function useScan(start, addPage, countOf) {
   const part = usePart([]);
@@ -27,7 +28,8 @@ export function useScan(start, addPage, countOf) {
     let isCurrent = true;
     const advance = async () => {
       part.began();
-      const next = await addPage(scan).then((state) => ({ ...state, error: undefined }), (error) => ({ ...scan, error }));
+      const afterError = (error) => (hasStaleCursor(error) && scan.cursor ? { ...scan, cursor: "", error: undefined } : { ...scan, error });
+      const next = await addPage(scan).then((state) => ({ ...state, error: undefined }), afterError);
       if (!isCurrent) return;
       if (next.error) part.failed(next.error);
       else part.loaded();

@@ -5,7 +5,7 @@ import { get, nameIn } from "./api.js";
 import { describe } from "./messages.js";
 import { escaped } from "./escapes.js";
 import { useCursor, useLive } from "./live.js";
-import { Call, JobLink, Link, Name, Table, TopicLink, count, duration, pathOfJob } from "./parts.js";
+import { Call, JobLink, Link, Name, NameFilter, Table, TopicLink, count, duration, pathOfJob } from "./parts.js";
 
 const JOBS_SHOWN = 5;
 const CONFLICTS_EVERY_MS = 10_000;
@@ -101,8 +101,8 @@ export function Workers({ names: [chosen = ""] }) {
     const page = await get("/workers", { topic, after });
     return { ...page, calls: (calls.current = await callsOf(page.workers, calls.current)) };
   }, [topic, after]);
-  return html`<form class="filters" onSubmit=${(event) => event.preventDefault()}>
-      <label>Topic <input placeholder="all" value=${topic} onInput=${(event) => setTopic(event.target.value)} /></label>
+  return html`<div><form class="filters" onSubmit=${(event) => event.preventDefault()}>
+      <${NameFilter} label="Topic" placeholder="all" value=${topic} onChange=${setTopic} />
     </form>
     <div>${topicsToCompare(value?.workers).map(([key, about]) => html`<${ConflictsOfWorkers} key=${key} about=${about} workers=${value.workers} />`)}</div>
     <${Table} label="Workers" rows=${value?.workers} error=${error} idOf=${(row) => row.name}
@@ -114,5 +114,5 @@ export function Workers({ names: [chosen = ""] }) {
       ["Up for", (row) => duration(value.now_ms - row.started_ms), true],
       ["Last heartbeat", (row) => `${duration(value.now_ms - row.seen_ms)}\u00a0ago`, true],
     ]} />
-    ${pager(value?.next, value?.workers)}`;
+    ${pager(value?.next, value?.workers)}</div>`;
 }
