@@ -55,7 +55,7 @@ class DirectLink(BlockingRedis):
     """A stand-in for `Link`."""
 
     address = "directly"
-    is_up, may_evict, barrier = True, False, None
+    is_up, may_evict, barrier, large_writes = True, False, None, None
     incarnation = SimpleNamespace(run_id="1")
 
     update_memory = ServerMonitor.update_memory

@@ -15,6 +15,8 @@ class MemoryMeter:
         self._request_info = request_info
         self._is_polling = False
         self.used = self.maxmemory = self.sent_since_poll = 0
+        self.overtaken_bytes = 0
+        """The size of the calls in flight on the connection for large writes. A poll does not wait for them."""
 
     def bytes_of(self, percent: float) -> float:
         return self.maxmemory * percent / 100
@@ -36,4 +38,4 @@ class MemoryMeter:
         self.maxmemory = int(found.get("maxmemory") or 0)
         # This uses the same rule as Redis: buffers for replicas and for the AOF do not count.
         self.used = int(found.get("used_memory") or 0) - int(found.get("mem_not_counted_for_evict") or 0)
-        self.sent_since_poll, self._is_polling = 0, False
+        self.sent_since_poll, self._is_polling = self.overtaken_bytes, False

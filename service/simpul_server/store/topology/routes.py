@@ -139,8 +139,7 @@ class Routes:
 
     async def _retire(self, link: Link) -> None:
         try:
-            # Replies come in order, so all earlier calls have their replies, too.
-            await link.execute("PING")
+            await link.wait_for_replies()
         except SimpulError as error:
             log.debug("the link to %s ended before it was closed: %s", link.address, error)
         finally:

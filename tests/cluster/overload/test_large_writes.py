@@ -1,0 +1,136 @@
+"""With TLS and slow fsyncs, Redis takes seconds to read a large call. That must not hold up the other calls."""
+
+import sys
+import threading
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+
+from simpul_server.error_registry import StoreNearlyFull
+from simpul_server.store.connection.memory_limit import MemoryLimit
+from simpul_server.tls import private_authority
+from tests.harness.metrics import metric
+from tests.harness.redis.redis_servers import ask
+from tests.harness.redis.simulated_disk import DiskServer, cut_power
+from tests.harness.support import OWN_FLAVOUR, NodeProcess, cluster, free_port, wait_until
+
+pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="the simulated disk needs Linux")
+
+LARGE = "x" * 1_000_000
+
+
+@pytest.fixture
+def tls_port() -> int:
+    return free_port()
+
+
+@pytest.fixture
+def server(tmp_path: Path, tls_port: int) -> Iterator[DiskServer]:
+    private_authority.make_for(["127.0.0.1"], tmp_path, *private_authority.authority_in(tmp_path), "redis")
+    options = (
+        *("--appendonly", "yes", "--appendfsync", "always", "--tls-port", str(tls_port), "--tls-auth-clients", "no"),
+        *("--tls-cert-file", str(tmp_path / "redis.pem"), "--tls-key-file", str(tmp_path / "redis-key.pem")),
+    )
+    server = DiskServer(tmp_path / "redis", OWN_FLAVOUR, *options)
+    server.start()
+    yield server
+    cut_power(server)
+
+
+@pytest.fixture
+def node(tmp_path: Path, server: DiskServer, tls_port: int) -> Iterator[NodeProcess]:
+    with cluster(tmp_path, f"rediss://127.0.0.1:{tls_port}?ssl_ca_certs={tmp_path}/ca.pem", 1) as (node,):
+        yield node
+
+
+def large_connections(server: DiskServer) -> list[dict[str, str]]:
+    return [client for client in server.kept_client().client_list() if client["name"].endswith("-large")]
+
+
+@contextmanager
+def slow_fsyncs(server: DiskServer) -> Iterator[None]:
+    """Another writer makes each iteration of Redis's event loop include an fsync."""
+    done = threading.Event()
+
+    def write() -> None:
+        with server.client() as client:
+            while not done.is_set():
+                client.incr("other")
+
+    server.disk.set_fsync_ms(20)
+    with ThreadPoolExecutor(3) as pool:
+        writers = [pool.submit(write) for _ in range(3)]
+        try:
+            yield
+        finally:
+            done.set()
+            server.disk.set_fsync_ms(0)
+    for writer in writers:
+        writer.result()
+
+
+def is_receiving_a_large_call(server: DiskServer) -> bool:
+    return any(int(client["qbuf"]) > 20_000 for client in server.kept_client().client_list())
+
+
+@pytest.mark.parametrize("write", ["put", "put after a flush of the scripts", "publish", "ack with a result"])
+def test_lock_calls_overtake_a_large_write_that_redis_is_still_reading(
+    server: DiskServer, node: NodeProcess, write: str
+) -> None:
+    """The order is read from the append-only file, so the speed of the test's threads does not matter."""
+    path, body = "/cache/put", {"key": "k", "value": LARGE}
+    if write == "publish":
+        path, body = "/queue/publish", {"topic": "t", "data": LARGE}
+    elif write == "ack with a result":
+        node.ok("/queue/publish", topic="t", data=1, keep_finished_ms=60_000)
+        receipt = node.ok("/queue/consume", topic="t")["receipt"]
+        path, body = "/queue/ack", {"topic": "t", "receipt": receipt, "result": LARGE}
+    elif write != "put":
+        ask(server, "SCRIPT", "FLUSH")
+    node.ok("/lock/acquire", resource="first", owner="alice", ttl_ms=30_000)
+
+    with ThreadPoolExecutor(1) as pool, slow_fsyncs(server):
+        large = pool.submit(node.ok, path, **body)
+        if "flush" in write:
+            wait_until(lambda: "cache.put reloaded" in node.log.read_text(), "the call to be sent again")
+        wait_until(lambda: is_receiving_a_large_call(server), "Redis to begin reading")
+        node.ok("/lock/acquire", resource="overtaking", owner="alice", ttl_ms=30_000)
+    large.result()
+    written = server.append_only_file.read_bytes()
+    lock_position, large_position = written.index(b"overtaking"), written.index(LARGE[:1000].encode())
+    assert lock_position < large_position
+
+
+def test_large_write_reconnects_after_its_connection_alone_was_closed(server: DiskServer, node: NodeProcess) -> None:
+    node.ok("/cache/put", key="small", value=1)
+    assert large_connections(server) == []
+    node.ok("/cache/put", key="k", value=LARGE)
+    (first,) = large_connections(server)
+    ask(server, "CLIENT", "KILL", "ID", first["id"])
+    wait_until(lambda: node.post("/cache/put", {"key": "k", "value": LARGE}).status == 200, "a large write")
+    assert (len(large_connections(server)), metric(node, "simpul_store_connects_total")) == (1, 1)
+
+
+def test_large_write_uses_the_main_connection_if_redis_accepts_no_other(server: DiskServer, node: NodeProcess) -> None:
+    server.kept_client().config_set("requirepass", "changed")
+    node.ok("/cache/put", key="k", value=LARGE)
+    assert large_connections(server) == []
+
+
+def test_connection_for_large_writes_ends_with_the_main_one(server: DiskServer, node: NodeProcess) -> None:
+    node.ok("/cache/put", key="k", value=LARGE)
+    assert large_connections(server)
+    (main,) = (client for client in server.kept_client().client_list() if client["name"] == "simpul-n1")
+    ask(server, "CLIENT", "KILL", "ID", main["id"])
+    wait_until(lambda: not large_connections(server), "the connection to end")
+
+
+def test_large_write_in_flight_still_counts_against_the_memory_limit_after_a_poll() -> None:
+    limit = MemoryLimit(85, request_info=lambda: None)
+    limit.meter.overtaken_bytes = 900
+    limit.update(b"maxmemory:1000\r\nused_memory:0\r\n")
+    with pytest.raises(StoreNearlyFull):
+        limit.take(1)
