@@ -332,10 +332,13 @@ def test_blocked_lock_alert_leaves_out_leaders_and_the_locks_that_the_runbook_ad
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     alert = "SimpulLockBlocked"
-    leaders = re.findall(r'lock\("([^"]*leader[^"]*)"', (ROOT / "docs/guide/locks.md").read_text())
+    guide = (ROOT / "docs/guide/locks.md").read_text()
+    leaders = re.findall(r'lock\("([^"]*leader[^"]*)"', guide)
+    run_once = re.findall(r'lock[ (]"?([\w-]+)(?:", | --)once', guide)
     assert leaders
+    assert len(run_once) > 1
     blocked = [{"lock": name} for name in ("leaderboard", "team-leader-report", "backup")]
-    names = [*leaders, "billing-leader", *(labels["lock"] for labels in blocked)]
+    names = [*leaders, *run_once, "billing-leader", *(labels["lock"] for labels in blocked)]
     series = {f'simpul_lock_blocked_seconds{{lock="{name}"}}': "301+15x9" for name in names}
     assert not difference(tmp_path, alert, series, "1m", blocked)
 
