@@ -25,9 +25,10 @@ __all__ = ["image", "namespace"]
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
 
+EARLIER_RELEASES = "docs/operate/earlier-releases.md"
 CHECK, UPGRADE, _, ACTIVATE = procedure(UPGRADE_MANUAL, "Node by node")
 MOVE, REPLACE_NEW_PODS = procedure(
-    UPGRADE_MANUAL, "Move from Sentinel to a group", "If the new chart was applied first"
+    EARLIER_RELEASES, "Move the chart from Sentinel to a group", "If the new chart was applied first"
 )
 WAIT_FOR_GROUP = f"{SIMPUL} redis wait"
 """Not for new locks, which wait for the long lease of the ledger if a learner has granted it."""
@@ -185,7 +186,7 @@ class TestLeaveTrial:
         queue = f"kubectl exec $NAME-0 -- env SIMPUL_KEY={key} simpul queue"
         namespace.run(f"{queue} publish shop/kept 4711")
 
-        export, snapshot, restore = procedure(UPGRADE_MANUAL, "Leave the kustomize files without TLS")
+        export, snapshot, restore = procedure(EARLIER_RELEASES, "Leave the kustomize files without TLS")
         namespace.run(export)
         namespace.follow("--replicas=0")
         namespace.run(f"{snapshot}\n{with_image(restore, image)}")

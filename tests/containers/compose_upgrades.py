@@ -31,7 +31,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(2 * HANG_S)]
 
 PAGE = "docs/operate/compose.md"
 UPGRADE, ACTIVATE = procedure(PAGE, "Upgrade")[:2]
-STOP_ALL = example(PAGE, "--stop-all")
+STOP_ALL = example("docs/operate/earlier-releases.md", "--stop-all")
 SCRIPT = "docker/compose/upgrade"
 SINGLE = "docker/docker-compose.yml"
 GROUP = f"{SINGLE}:docker/replicas.yml"

@@ -16,8 +16,8 @@ from tests.hosts.site import Site, blocks, on
 pytestmark = pytest.mark.timeout(3600)
 
 BUILD, UPGRADE, ACTIVATE = blocks("hosts.md", "Upgrade three hosts")
-INSTALL_BESIDE, UPGRADE_STOPPED = blocks("hosts.md", "Upgrade with all nodes stopped")
-PREPARE_MOVE, MOVE, FINISH_MOVE = blocks("hosts.md", "Move from Sentinel to a group")
+INSTALL_BESIDE, UPGRADE_STOPPED = blocks("earlier-releases.md", "Stop and upgrade three hosts")
+PREPARE_MOVE, MOVE, FINISH_MOVE = blocks("earlier-releases.md", "Move three hosts from Sentinel to a group")
 STOP, START = blocks("nodes.md", "Take a host down")
 OUTAGE_LEASE_S = 150
 """For a lock that must outlast the stop of all nodes."""
@@ -233,7 +233,7 @@ class TestOwnRedisOfOlderRelease:
         site.install(old, redis_url=f"redis://{site.workstation.address}")
         build_new_release(site, new)
         before = node_processes(site)
-        assert "#upgrade-with-all-nodes-stopped" in site.type(f"! {UPGRADE}")
+        assert "#stop-and-upgrade-three-hosts" in site.type(f"! {UPGRADE}")
         assert node_processes(site) == before
 
     def test_no_node_stops_while_redis_has_a_risk(self, site: Site) -> None:

@@ -156,6 +156,14 @@ def test_the_address_of_the_repository_is_enough(user, tmp_path) -> None:
         assert call(f"{url}/readyz").status == 200
 
 
+def test_the_client_alone_installs_from_the_address_of_the_repository(user) -> None:
+    require_commit("HEAD")
+    user.install(f"git+{ROOT.as_uri()}#subdirectory=client")
+    commands = user.run("simpul", "--help")
+    assert "\n  lock " in commands
+    assert "\n  up " not in commands
+
+
 @pytest.mark.parametrize("release", RELEASES)
 def test_both_distributions_replace_a_release(user, tmp_path, release) -> None:
     """Pip removes the files of the old ones between the installations, and the command is one of those files."""

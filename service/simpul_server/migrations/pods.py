@@ -31,7 +31,7 @@ class NotStoppedInSync(Exception):
         super().__init__(
             "This volume is of a release with Sentinel that was not stopped in sync, so it may lack writes that "
             "another server has. Go back to the previous chart and image, and run docker/helm/stop-in-sync: "
-            "docs/operate/kubernetes-upgrade.md#move-from-sentinel-to-a-group"
+            "docs/operate/earlier-releases.md#move-the-chart-from-sentinel-to-a-group"
         )
 
 

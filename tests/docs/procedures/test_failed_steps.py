@@ -31,7 +31,7 @@ BACKUP = "kubernetes-backup.md"
         ("move-topic.md", "final.jsonl"),
         ("move-topic.md", "queue purge"),
         ("hosts.md", "sh upgrade.sh -c"),
-        ("hosts.md", "--install-only"),
+        ("earlier-releases.md", "--install-only"),
     ],
 )
 def test_block_runs_nothing_after_a_failed_step(terminal: Terminal, page: str, containing: str) -> None:

@@ -79,8 +79,8 @@ def test_repeated_upgrade_keeps_the_former_release(monkeypatch: pytest.MonkeyPat
     ("host", "version", "advice"),
     [
         (with_own_redis("redis+sentinel://127.0.0.1,127.0.0.2,127.0.0.3/simpul"), "0.18.0", "simpul host convert"),
-        (MACHINE, "0.17.0", "#upgrade-with-all-nodes-stopped"),
-        (MACHINE, "0.9.0", "#upgrade-with-all-nodes-stopped"),
+        (MACHINE, "0.17.0", "#stop-and-upgrade-three-hosts"),
+        (MACHINE, "0.9.0", "#stop-and-upgrade-three-hosts"),
     ],
 )
 def test_upgrade_of_one_node_is_refused_with_sentinel_and_from_an_older_release_even_with_force(

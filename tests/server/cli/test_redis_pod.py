@@ -53,7 +53,7 @@ def test_single_server_refuses_the_volume_of_a_group(start: Start) -> None:
 
 
 def test_chart_with_sentinel_cannot_start_three_primaries(start: Start, tmp_path: Path) -> None:
-    with pytest.raises(SystemExit, match="move-from-sentinel-to-a-group"):
+    with pytest.raises(SystemExit, match="move-the-chart-from-sentinel"):
         start("server", "a,b,c")
     assert not list(tmp_path.iterdir())
 

@@ -46,7 +46,7 @@
 {{/* Without `lookup`, as in Argo CD, the servers refuse their volumes instead: files/redis-start-group.sh */}}
 {{- define "simpul.checkSentinelIsStopped" -}}
 {{- $name := include "simpul.name" . }}
-{{- $steps := printf "First run `docker/helm/stop-in-sync %s %s`, and then upgrade with redis.failover=simpul: docs/operate/kubernetes-upgrade.md#move-from-sentinel-to-a-group" $name (include "simpul.image" .) }}
+{{- $steps := printf "First run `docker/helm/stop-in-sync %s %s`, and then upgrade with redis.failover=simpul: docs/operate/earlier-releases.md#move-the-chart-from-sentinel-to-a-group" $name (include "simpul.image" .) }}
 {{- $servers := lookup "apps/v1" "StatefulSet" .Release.Namespace (printf "%s-redis" $name) }}
 {{- range dig "spec" "template" "spec" "containers" list $servers }}
 {{- if eq .name "sentinel" }}

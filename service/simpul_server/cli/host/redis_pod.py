@@ -63,7 +63,7 @@ def run_server(pod: Pod) -> None:
     if pod.is_in_group:  # each would start as a primary, and could empty the others
         sys.exit(
             "This image runs several Redis servers only as a replication group. Set the previous image again, and "
-            "follow docs/operate/kubernetes-upgrade.md#move-from-sentinel-to-a-group"
+            "follow docs/operate/earlier-releases.md#move-the-chart-from-sentinel-to-a-group"
         )
     claim_volume(pod)
     program = pod.setup.redis_program

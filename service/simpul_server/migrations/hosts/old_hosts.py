@@ -31,7 +31,7 @@ def require_no_sentinel(machine: Machine) -> None:
         state = "has Sentinel, which can lose acknowledged writes"
     raise Failure(
         f"{machine.name} {state}. Run the steps of `simpul host convert`, which also upgrade the nodes: see "
-        "docs/operate/hosts.md#move-from-sentinel-to-a-group. Nothing was changed"
+        "docs/operate/earlier-releases.md#move-three-hosts-from-sentinel-to-a-group. Nothing was changed"
     )
 
 
@@ -39,7 +39,7 @@ def require_rolling_upgrade(machine: Machine, current: Path) -> None:
     if version := _too_old_version(current):
         raise Failure(
             f"{machine.name} has Simpul {version}, whose nodes cannot run beside those of this release. Stop all nodes "
-            "for the upgrade: see docs/operate/hosts.md#upgrade-with-all-nodes-stopped. Nothing was changed"
+            "for the upgrade: see docs/operate/earlier-releases.md#stop-and-upgrade-three-hosts. Nothing was changed"
         )
 
 
