@@ -58,7 +58,8 @@ def _export_queue(
             request = ExportRequest(topic=place.name, subscription=place.subscription, cursor=cursor)
             page = msgspec.json.decode((yield call(request)).body, type=ExportedPage)
             if not cursor:
-                file.write(encode_line(queue=QueueLine(place.subscription, state["settings"], page.idle_ms)))
+                queue = QueueLine(place.subscription, state["settings"], page.idle_ms, state.get("declared"))
+                file.write(encode_line(queue=queue))
                 if state.get("limited_keys"):
                     yield from _export_key_limits(place, file)
             for message in page.messages:
@@ -82,7 +83,7 @@ def _export_queue(
 
 
 def _export_key_limits(place: QueueName, file: IO[bytes]) -> Flow[None]:
-    keys = yield from key_limits.stored(place)
+    keys, _ = yield from key_limits.stored(place)
     for start in range(0, len(keys), _KEYS_PER_LINE):
         file.write(encode_line(key_limits=keys[start : start + _KEYS_PER_LINE]))
 

@@ -1,12 +1,16 @@
---- queue.configure_keys: change the limits of single ordering keys.
+--- queue.configure_keys: change the limits of single ordering keys, and pause or resume them.
 -- Promises: all changes are made, or none. Only the named limits are set or reset. They also apply to existing messages, and
 --   waiting consumers are woken if a change lets them have messages. A message keeps a slot that it holds.
 -- KEYS: fence outcome queue
 -- ARGV:
---   changes: packed list of maps with key, and with key_concurrency, key_rate or both. 0 resets a limit. No key appears twice
+--   changes: packed list of maps with key, and perhaps key_concurrency and key_rate. 0 resets a limit. No key appears twice
 --   is_forced?: 1 = set limits even in a topic that has subscriptions and no messages, empty = refuse that
+--   fingerprint?: hash of the request, empty without a request id. It is listed here to keep its position
+--   keep_ms?: how long the outcome is kept, ms
+--   pauses?: packed map from keys of `changes` to their new pauses, empty = none changes. A pause is a map with for_ms, with
+--     until_ms, or with neither if it lasts until the key is resumed. One that has ended resumes the key
 -- Replies:
---   OK total: the number of ordering keys that have limits
+--   OK total: the number of ordering keys that have limits or a pause
 --   TOPIC_IN_USE why:text position: refused: the change at this position, from 0, would break the order of existing messages
 --   KEY_LIMITS_FULL limit: refused: more than this many ordering keys would have limits
 --   SUBSCRIPTION_REQUIRED: refused: the limits would have no effect, because only the topic's subscriptions get messages
@@ -30,6 +34,7 @@ if early_reply then
   return early_reply
 end
 local config = queue.config
+local pauses = ARGV.pauses ~= "" and cmsgpack.unpack(ARGV.pauses) or {}
 
 -- Returns an ordering key's own limit after a change, or nil for none.
 local function changed(before, requested)
@@ -39,19 +44,31 @@ local function changed(before, requested)
   return requested or before
 end
 
+-- Returns the end of an ordering key's pause after a change, or nil for none.
+local function changed_pause(before, requested)
+  local paused_until = before
+  if requested then
+    paused_until = requested.for_ms and queue.now_ms + requested.for_ms or requested.until_ms or KeyLimits.until_resumed
+  end
+  return paused_until and paused_until > queue.now_ms and paused_until or nil
+end
+
 -- Returns the limits that a change leads to, and what it means for the key's messages and for the count of keys with limits.
 local function plan_of(change)
-  local old_concurrency, old_rate = KeyLimits.read(queue, change.key)
+  local old_concurrency, old_rate, old_paused_until = KeyLimits.read(queue, change.key)
   local concurrency, rate = changed(old_concurrency, change.key_concurrency), changed(old_rate, change.key_rate)
+  local paused_until = changed_pause(old_paused_until, pauses[change.key])
   return {
     key = change.key,
     concurrency = concurrency,
     rate = rate,
+    paused_until = paused_until,
     old_slots = old_concurrency or config.key_concurrency or 1,
     new_slots = concurrency or config.key_concurrency or 1,
     uses_slots = Message.used_key_slots(queue, change.key) > 0,
     raises_rate = (rate or config.key_rate or math.huge) > (old_rate or config.key_rate or math.huge),
-    added = ((concurrency or rate) and 1 or 0) - ((old_concurrency or old_rate) and 1 or 0),
+    shortens_pause = (paused_until or 0) < (old_paused_until or 0),
+    added = ((concurrency or rate or paused_until) and 1 or 0) - ((old_concurrency or old_rate or old_paused_until) and 1 or 0),
   }
 end
 
@@ -63,9 +80,11 @@ for number, change in ipairs(cmsgpack.unpack(ARGV.changes)) do
   end
   plans[number] = plan
   total = total + plan.added
-  sets_limit = sets_limit or (change.key_concurrency or 0) > 0 or (change.key_rate or 0) > 0
+  local sets_pause = pauses[change.key] and plan.paused_until
+  sets_limit = sets_limit or sets_pause or (change.key_concurrency or 0) > 0 or (change.key_rate or 0) > 0
 end
-if total > Limits.limited_keys_max then
+-- The pauses of nacks may have exceeded the limit already, which must not prevent a reset or a resume.
+if total > math.max(Limits.limited_keys_max, config.key_limits or 0) then
   return { KEY_LIMITS_FULL, Limits.limited_keys_max }
 end
 if sets_limit and config.subscriptions and ARGV.is_forced ~= "1" and Queue.length(queue) == 0 then
@@ -76,12 +95,12 @@ Queue.mark_special(queue)
 config.key_limits = total > 0 and total or nil
 local steps_left = Limits.key_concurrency_max -- bounds the work for the messages of all these keys together
 for _, plan in ipairs(plans) do
-  KeyLimits.write(queue, plan.key, plan.concurrency, plan.rate)
+  KeyLimits.write(queue, plan.key, plan.concurrency, plan.rate, plan.paused_until)
   if plan.uses_slots and plan.new_slots ~= plan.old_slots then
     KeySlots.note_changed_limit(queue)
     steps_left = KeySlots.fill_key(queue, plan.key, steps_left)
   end
-  if plan.uses_slots and plan.raises_rate then
+  if plan.uses_slots and (plan.raises_rate or plan.shortens_pause) then
     steps_left = Rate.end_hold(queue, plan.key, steps_left)
   end
 end

@@ -20,6 +20,8 @@ NEW_SCRIPTS: set[str] = set()
 """Scripts that the last release lacks. List one only if no request of that release needs it."""
 NEW_ARGUMENTS: set[tuple[str, str]] = {
     ("queue.collect_children", "skips_running"),
+    ("queue.configure_keys", "pauses"),
+    ("queue.nack", "pause_key"),
     ("queue.step", "cleanups"),
     ("queue.step", "pivot"),
     ("queue.step", "sent"),

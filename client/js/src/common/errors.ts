@@ -95,14 +95,20 @@ export class Retry extends Error {
   readonly delayMs: number | undefined;
   /** False if this attempt does not count, so that the message is retried without a limit. */
   readonly countAttempt: boolean;
+  /** Whether all messages with this one's ordering key wait as long, in order and without using an attempt. */
+  readonly pauseKey: boolean;
 
-  constructor(message = "the function requested a retry", options: { delayMs?: number; countAttempt?: boolean } = {}) {
+  constructor(
+    message = "the function requested a retry",
+    options: { delayMs?: number; countAttempt?: boolean; pauseKey?: boolean } = {},
+  ) {
     super(message);
     defineName(this, "Retry");
-    checkOptions(options, ["delayMs", "countAttempt"]);
+    checkOptions(options, ["delayMs", "countAttempt", "pauseKey"]);
     if (typeof message !== "string") throw new TypeError('Retry takes a message first: new Retry("busy", { delayMs })');
     this.delayMs = options.delayMs;
     this.countAttempt = options.countAttempt ?? true;
+    this.pauseKey = options.pauseKey ?? false;
   }
 }
 

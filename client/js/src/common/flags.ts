@@ -16,6 +16,7 @@ const MISREADINGS = new Map<string, (value: unknown) => boolean>([
   ["evictable", isTextForFalse],
   ["failFast", isTextForFalse],
   ["failOpen", isTextForFalse],
+  ["pauseKey", isTextForFalse],
   ["returnFailures", isTextForFalse],
   ["shared", isTextForFalse],
   ["strong", isTextForFalse],

@@ -1,4 +1,4 @@
-/** The limits of single ordering keys, which override those of their topic. */
+/** The limits of single ordering keys, which override those of their topic, and their pauses. */
 
 import type { Schemas } from "../common/api";
 import { newRequestId } from "../common/names";
@@ -10,6 +10,7 @@ import type { Source } from "./source";
 export type KeyLimits = Omit<Schemas["KeyLimitsChange"], "key">;
 
 const NAMES = ["key_concurrency", "key_rate"] as const;
+const PAUSE_ENDS = ["paused_for_ms", "paused_until_ms"] as const;
 
 /** @internal */
 export async function configureKey(
@@ -18,7 +19,11 @@ export async function configureKey(
   key: string,
   limits: KeyLimits,
 ): Promise<void> {
-  checkOptions(limits, NAMES);
+  checkOptions(limits, [...NAMES, "paused", ...PAUSE_ENDS]);
+  for (const name of PAUSE_ENDS) {
+    if (limits[name] === Infinity)
+      throw new TypeError(`${name} must be finite. For a pause without an end, write paused: true`);
+  }
   for (const name of NAMES) {
     const value = limits[name];
     // JSON would turn NaN and Infinity into null, which resets the limit.
@@ -31,7 +36,7 @@ export async function configureKey(
   });
 }
 
-/** @internal All keys that have limits, sorted; or only `key`. */
+/** @internal All keys that have limits or are paused, sorted; or only `key`. */
 export async function listKeyLimits(
   transport: Transport,
   source: Source,

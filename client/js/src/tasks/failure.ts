@@ -41,8 +41,17 @@ export async function reportFailure(
     await requests.post("/queue/bury", { ...common, reason: validReason(advised) }, { timeoutMs });
     return "dead";
   }
+  if (pausesKey(error) && message.key === undefined) {
+    requests.log.warn(
+      `Message ${message.id} of ${message.topic} has no ordering key, so pauseKey delays only this message.`,
+    );
+  }
   const nack = { ...common, ...retryFields(error, message), ...retries };
   return (await requests.post("/queue/nack", nack, { timeoutMs })).state;
+}
+
+export function pausesKey(error: unknown): boolean {
+  return error instanceof Retry && Boolean(error.pauseKey);
 }
 
 /** Undefined if another attempt may succeed. */
@@ -66,6 +75,7 @@ function retryFields(error: unknown, message: Message) {
     delay_ms: wholeMs(delayMs) ?? (countAttempt ? undefined : backoffMs),
     default_delay_ms: backoffMs,
     count_attempt: countAttempt ? undefined : false,
+    pause_key: pausesKey(error) || undefined,
   };
 }
 

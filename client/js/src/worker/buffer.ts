@@ -33,6 +33,12 @@ export class DeliveryBuffer {
     return this.deliveries.splice(0);
   }
 
+  takeWhere(isTaken: (delivery: Delivery) => boolean): Delivery[] {
+    const all = this.takeAll();
+    this.deliveries.push(...all.filter((delivery) => !isTaken(delivery)));
+    return all.filter(isTaken);
+  }
+
   /** Removes the deliveries that have no free slot, if the first of them was fetched by this time. */
   takeSurplus(freeSlots: number, fetchedBy: number): Delivery[] {
     let first = freeSlots * this.callSize;

@@ -15,6 +15,7 @@ from simpul.error import SimpulError
 if TYPE_CHECKING:
     from simpul.api_types import Found, Step
     from simpul.blocking.topic import Topic
+    from simpul.queue.key_limits import KeyLimits
     from simpul.queue.topic_status import TopicStatus
 
 _EXPLAINED_MAX = 100
@@ -31,7 +32,7 @@ def describe_wait(step: Step) -> str:
 
 
 def explain_kick(source: Topic, ids: list[str], kicked: int) -> int:
-    """Prints what still holds these jobs. Returns how many are delayed by `key_rate`, which a kick does not count."""
+    """Prints what still holds these jobs. Returns how many are delayed by their key, which a kick does not count."""
     status = status_for_hint(source)
     if status is None:
         return 0
@@ -44,22 +45,26 @@ def explain_kick(source: Topic, ids: list[str], kicked: int) -> int:
             echo(f"simpul: {job.id} goes on waiting, because a kick does not end its wait: {waits}", err=True)
         elif job.state == "waiting":
             echo(f"simpul: {job.id} does not run now: it waits for {_blocker_of(job)}", err=True)
-        elif job.state != "inflight" and _has_key_rate(source, status, job.message.key):
+        elif job.state != "inflight" and (why := _hold_of_key(source, status, job.message.key)):
             rate_held += job.state == "delayed"
-            echo(f"simpul: {job.id} runs only when key_rate allows it. A kick does not lift that limit", err=True)
+            echo(f"simpul: {job.id} {why}", err=True)
     if (kicked or pending) and status.consume_paused:
         echo(f"simpul: deliveries of {source.name} are paused, so no job starts until you resume them", err=True)
     return rate_held
 
 
-def _has_key_rate(source: Topic, status: TopicStatus, key: str | None) -> bool:
+def _hold_of_key(source: Topic, status: TopicStatus, key: str | None) -> str | None:
+    """Says how an ordering key holds back its messages, if it does."""
     if not key:
-        return False
-    if status.settings.get("key_rate"):
-        return True
+        return None
+    limits: KeyLimits = {}
     with suppress(SimpulError):  # the kick has succeeded, and this is only for a hint
-        return "key_rate" in source.key_limits(key).get(key, {})
-    return False
+        limits = source.key_limits(key).get(key, {})
+    if "paused_for" in limits:
+        return f"does not run now: its ordering key {compact(key)} is paused. `simpul queue resume --key` ends that"
+    if "key_rate" in limits or status.settings.get("key_rate"):
+        return "runs only when key_rate allows it. A kick does not lift that limit"
+    return None
 
 
 def ids_to_explain(source: Topic, given_ids: tuple[str, ...]) -> list[str]:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from typing import Any
+import math
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any
 
 import click
 
@@ -15,6 +17,12 @@ from simpul.cli.queue_commands.queue_options import (
     topic_of,
     warn_if_wrong_topic,
 )
+from simpul.common.output.wording import counted
+from simpul.error import SimpulError
+
+if TYPE_CHECKING:
+    from simpul.blocking.topic import Topic
+    from simpul.queue.key_limits import KeyLimits
 
 _WORDS_FOR_NOTHING = ("none", "null", "nil", "undefined", "false", "off", "''", '""')
 
@@ -93,7 +101,8 @@ def key_limits(
 ) -> None:
     """Change the limits of the ordering key KEY, and print them. Without KEY, print those of all keys that have any.
 
-    The names are key_concurrency and key_rate. NAME= resets one, so that the setting of TOPIC applies.
+    The names are key_concurrency and key_rate. NAME= resets one, so that the setting of TOPIC applies. Keys that
+    `simpul queue pause --key` or a job has paused are printed too.
 
     \b
     Examples:
@@ -112,12 +121,24 @@ def key_limits(
         source.configure_key(key, **requested)
     found = source.key_limits(key)
     if as_json:
-        echo(compact(found))
+        echo(compact({name: _as_json(limits) for name, limits in found.items()}))
         return
     if not found:
         warn_if_wrong_topic(topic, source.status())
     for name, limits in found.items():
-        echo(f"{as_line(name)}  {' '.join(f'{limit}={value}' for limit, value in limits.items())}")
+        echo(f"{as_line(name)}  {' '.join(_in_words(limit, value) for limit, value in limits.items())}")
+
+
+def _as_json(limits: KeyLimits) -> dict[str, object]:
+    """JSON has no infinity, so `paused_for` is left out if a pause has no end."""
+    finite = {name: value for name, value in limits.items() if value != math.inf}
+    return finite | {"paused": True} if "paused_for" in limits else finite
+
+
+def _in_words(limit: str, value: Any) -> str:
+    if limit != "paused_for":
+        return f"{limit}={value}"
+    return "paused until it is resumed" if value == math.inf else f"paused for {math.ceil(value)} s"
 
 
 @click.command()
@@ -170,16 +191,32 @@ def _with_unit(value: object) -> str:
 @click.option(
     "--only", type=click.Choice(["publish", "consume"], case_sensitive=False), help="What to pause. Default: both."
 )
+@click.option("--key", help="Pause only the deliveries of this ordering key.")
+@click.option("--for", "seconds", type=Seconds(least=0.001), help="With --key: end the pause after this time.")
 @subscription_option
 @url_option
-def pause(topic: str, only: str | None, subscription: str | None, url: str | None) -> None:
-    """Pause publishing to TOPIC and deliveries from it, until `simpul queue resume`."""
+def pause(
+    topic: str, only: str | None, key: str | None, seconds: float | None, subscription: str | None, url: str | None
+) -> None:
+    """Pause publishing to TOPIC and deliveries from it, until `simpul queue resume`.
+
+    \b
+    Examples:
+      simpul queue pause mails --only consume
+      simpul queue pause webhooks --key acme --for 1h
+    """
     from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue import topic_status  # noqa: PLC0415
     from simpul.queue.hints import elsewhere_in  # noqa: PLC0415
 
+    _check_key_options(key, only)
+    if key is None and seconds is not None:
+        raise click.UsageError("--for needs --key, because the pause of a whole topic lasts until it is resumed")
     source = topic_of(topic, subscription, url)
     check_topic_name(source)
+    if key is not None:
+        source.configure_key(key, paused_for=seconds or math.inf)
+        return
     response = source._client._call(topic_status.pause(source, only != "consume" or None, only != "publish" or None))
     PrintedHints().elsewhere(elsewhere_in(response.body))
 
@@ -189,15 +226,23 @@ def pause(topic: str, only: str | None, subscription: str | None, url: str | Non
 @click.option(
     "--only", type=click.Choice(["publish", "consume"], case_sensitive=False), help="What to resume. Default: both."
 )
+@click.option("--key", help="Resume only this ordering key.")
 @subscription_option
 @url_option
-def resume(topic: str, only: str | None, subscription: str | None, url: str | None) -> None:
-    """End a pause of TOPIC. Its subscriptions have pauses of their own."""
+def resume(topic: str, only: str | None, key: str | None, subscription: str | None, url: str | None) -> None:
+    """End a pause of TOPIC, or of one ordering key. Its subscriptions and its keys have pauses of their own."""
     from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue import topic_status  # noqa: PLC0415
     from simpul.queue.hints import elsewhere_in  # noqa: PLC0415
 
     source, hints = topic_of(topic, subscription, url), PrintedHints()
+    _check_key_options(key, only)
+    paused_keys = _paused_keys(source, key)
+    if key is not None:
+        source.configure_key(key, paused_for=None)
+        if paused_keys == []:
+            hints.warning(f"nothing was resumed, because the key {compact(key)} is not paused")
+        return
     before = status_for_hint(source)
     publish = None if only == "consume" else False
     consume = None if only == "publish" else False
@@ -211,12 +256,29 @@ def resume(topic: str, only: str | None, subscription: str | None, url: str | No
         hints.warning("nothing was resumed, because only deliveries are paused")
     elif before and only == "consume" and before.publish_paused and not before.consume_paused:
         hints.warning("nothing was resumed, because only publishing is paused")
+    if paused_keys and only != "publish":
+        still = "is still paused" if len(paused_keys) == 1 else "are still paused"
+        command = hints.command("key-limits", topic=topic, subscription=subscription)
+        hints.warning(f"{counted(len(paused_keys), 'ordering key')} {still}. To see which: {command}")
     if subscription is None:
         return
     whole_topic = status_for_hint(topic_of(topic, None, url))
     if whole_topic and whole_topic.publish_paused:
         command = hints.command("resume", topic=topic, only="publish")
         hints.warning(f"publishing to {topic} is still paused. To resume it: {command}")
+
+
+def _check_key_options(key: str | None, only: str | None) -> None:
+    if key is not None and only == "publish":
+        raise click.UsageError("--only publish does not go with --key, because a paused key still takes messages")
+
+
+def _paused_keys(source: Topic, key: str | None) -> list[str] | None:
+    """For a hint: the paused ordering keys, or only `key`. None if they cannot be read at once."""
+    if status_for_hint(source) is not None:
+        with suppress(SimpulError):
+            return [name for name, limits in source.key_limits(key).items() if "paused_for" in limits]
+    return None
 
 
 COMMANDS = (settings, key_limits, status, pause, resume)

@@ -220,8 +220,13 @@ def _outcome_after(error: Exception, steps: Steps, step: Activity, stored: Step,
 def _concerns_the_job(run: Run, error: Exception) -> bool:
     """Such an error is no failure of the step, and passes as it does from a plain step."""
     run.delivery.require_open()
-    is_uncounted = isinstance(error, AlreadyDone) or (isinstance(error, Retry) and not error.count_attempt)
-    return is_uncounted or is_lack_of_memory(error) or run.attempt.poll_interruption() is not None
+    needs_nack = isinstance(error, Retry) and (error.pause_key or not error.count_attempt)
+    return (
+        needs_nack
+        or isinstance(error, AlreadyDone)
+        or is_lack_of_memory(error)
+        or run.attempt.poll_interruption() is not None
+    )
 
 
 def _postpone_saga_for_closed_topic(run: Run, step: Activity, error: Exception) -> None:

@@ -227,7 +227,7 @@ class DeliveryState:
         if self.rejection is not None:
             raise Reject(self.rejection) from error
         if self._endless_retry is not None and isinstance(error, Retry):
-            raise Retry(error.delay, self._endless_retry) from error
+            raise Retry(error.delay, self._endless_retry, pause_key=error.pause_key) from error
         if self._attempt.is_in_saga and is_closed_topic(error, self._attempt):
             self._warn_of_closed_topic(error)
             raise Retry(MEMORY_RETRY_S, described(error), count_attempt=False) from error

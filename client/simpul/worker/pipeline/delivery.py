@@ -13,6 +13,7 @@ from simpul.common.payload.values import Packed
 from simpul.error import NoAnswer, SimpulError
 from simpul.queue.message import Attempt, task_name_of
 from simpul.tasks.functions import TaskTable
+from simpul.worker.pipeline.paused_keys import PausedKeys
 from simpul.worker.pipeline.temporary_subscription import TemporarySubscription
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.reporting.task_reports import TaskReports
@@ -34,6 +35,10 @@ class Delivery(Attempt):
     """Until when, by `steady_s`, other consumers do not get the message."""
     may_wait_until = 0.0
     """Until when, by `steady_s`, it may start. `Leases` keeps moving this, unless the process is frozen."""
+    requested_at = 0.0
+    """When the request for it was sent, by `steady_s`."""
+    paused_keys: PausedKeys | None = None
+    """Those of its worker, if it has an ordering key."""
     began_at = 0.0
     """When its function was called, by `steady_s`."""
     run_s: float | None = None
@@ -48,7 +53,16 @@ class Delivery(Attempt):
         """
         if self.members:
             return all(member.may_start for member in self.members)
-        return steady_s() < self.may_wait_until and not self.is_past_budget
+        return steady_s() < self.may_wait_until and not self.is_past_budget and not self.has_missed_pause
+
+    @property
+    def has_missed_pause(self) -> bool:
+        """Whether it was requested before a job of this worker paused its key. Only the cluster knows if it may run."""
+        return self.paused_keys is not None and self.paused_keys.has_missed_pause(self.message.key, self.requested_at)
+
+    def on_key_pause(self, *, is_confirmed: bool) -> None:
+        if self.paused_keys and self.message.key:
+            self.paused_keys.add(self.message.key, is_confirmed=is_confirmed)
 
     @property
     def is_extendable(self) -> bool:
@@ -61,6 +75,7 @@ class Deliveries:
         self.client = client
         self.worker = worker
         self.subscription = TemporarySubscription(client, worker.topic)
+        self.paused_keys = PausedKeys()
         self.held: set[Delivery] = set()
         """Those that have not ended."""
         self.counts: dict[State, int] = {"fetched": 0, "dispatched": 0, "settling": 0, "ended": 0}

@@ -34,6 +34,7 @@ class Settler:
         self._topic = deliveries.worker.topic
         self._acks: deque[Delivery] = deque()
         self._may_ack_alone = asyncio.Semaphore(_SINGLE_ACKS_AT_ONCE)
+        self._pausing_nacks: set[asyncio.Task[None]] = set()
         self.recent_requeues = 0
         """How many requeues are in flight, and younger than `_REQUEUE_WAIT_S`."""
 
@@ -43,7 +44,11 @@ class Settler:
         if delivery.message.subscription is not None and not delivery.message.is_settled:
             self._deliveries.subscription.on_settling(delivery.hidden_until)
         if type(outcome) is Failure and not delivery.message.is_settled:
-            self._deliveries.spawn(self._nack(delivery, outcome))
+            nacking = self._deliveries.spawn(self._nack(delivery, outcome))
+            if outcome.pause_key:
+                delivery.on_key_pause(is_confirmed=False)  # a child process or a bulk call could not report it
+                self._pausing_nacks.add(nacking)
+                nacking.add_done_callback(self._pausing_nacks.discard)
             return
         release(delivery, outcome)  # at once, or the garbage collector would scan the runs of a whole batch
         delivery.result = outcome if type(outcome) is Packed else None
@@ -84,6 +89,8 @@ class Settler:
 
     async def _requeue(self, batch: list[Delivery]) -> None:
         try:
+            if self._pausing_nacks:  # until then, another worker would get the messages of the paused key
+                await asyncio.wait(self._pausing_nacks, timeout=_REQUEUE_WAIT_S)
             request = requeue_request(self._topic, [delivery.message for delivery in batch])
             await self._client._call(request, timeout_s=LAST_ACK_S)
         except SimpulError as error:

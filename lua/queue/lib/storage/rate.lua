@@ -3,7 +3,7 @@
 --   rate        a sliding window of `per_ms` for the queue (see lib/sliding_window). The field `rate_log` logs its deliveries
 --   key_rate    such a window for each ordering key. A message over this limit is held back, which means that it is delayed so
 --               that messages with other ordering keys can pass it. An ordering key may have a limit of its own (see
---               queue/lib/storage/key_limits)
+--               queue/lib/storage/key_limits). The messages of a paused ordering key are held back in the same way
 local SlidingWindow = require("lib.sliding_window")
 local Limits = require("limits")
 local Due = require("queue.lib.storage.due")
@@ -17,7 +17,7 @@ local Rate = {}
 -- The prefixes of the two fields that each ordering key has: its log of deliveries, and the due time of the message that was held
 -- back last. The log's field name is also a member of the sorted set `seen`, whose score says when both fields expire.
 local key_log_field, key_held_field = "\1", "\2"
--- The field with the time by which all held-back messages of the queue are due.
+-- The field with the time by which all messages that key_rate holds back are due.
 local held_until_field = "held_until"
 
 -- The longest time for which a message is held back at once, so that a changed rate soon applies to it.
@@ -64,8 +64,8 @@ function Rate.holds_back_after(flow, at_ms)
   return tonumber(redis.call("HGET", flow, held_until_field) or 0) > at_ms
 end
 
--- Delays a message whose ordering key is over its rate. The message is stored as claimed (see queue.claim), because a claimed
--- message keeps its slot of the ordering key and returns to the head of the queue.
+-- Delays a message whose ordering key is over its rate or paused, and returns when it is due. The message is stored as claimed (see
+-- queue.claim), because a claimed message keeps its slot of the ordering key and returns to the head of the queue.
 --
 -- Each further message of the ordering key is due a fraction of a millisecond earlier. They are therefore pushed to the head in
 -- reverse, which restores their original order.
@@ -77,26 +77,36 @@ local function hold_back(queue, id, key, until_ms)
   end
   local due_at = returns_at - 1 / Scores.due_positions_per_ms
   redis.call("HSET", queue.flow, key_held_field .. key, due_at)
-  if not Rate.holds_back_after(queue.flow, due_at) then
-    redis.call("HSET", queue.flow, held_until_field, math.ceil(due_at))
-  end
   redis.call("HSET", queue.messages, Record.reason_field .. id, Record.with_claim("", math.ceil(due_at)))
   redis.call("ZADD", queue.delayed, due_at, id)
   Due.process_by(queue, math.ceil(due_at))
+  return math.ceil(due_at)
 end
 
--- Applies `key_rate` to a message that is about to be delivered. If its ordering key is over the limit, holds the message back
--- and returns true. Otherwise counts the delivery and returns false.
+-- Holds back a message of a paused ordering key. Rate.holds_back_after ignores it, because a burst worker must not wait for it.
+function Rate.hold_back_paused(queue, id, key, paused_until)
+  local due_at = hold_back(queue, id, key, paused_until)
+  redis.call("ZADD", queue.seen, "GT", due_at, key_log_field .. key)
+end
+
+-- Applies the pause and the `key_rate` of its ordering key to a message that is about to be delivered. If they forbid that, holds
+-- the message back and returns true. Otherwise counts the delivery and returns false.
 function Rate.hold_back_or_count(queue, id, key)
-  local limit = KeyLimits.rate(queue, key)
-  if not limit then
+  local limit, paused_until = KeyLimits.rate_and_pause(queue, key)
+  if paused_until and paused_until > queue.now_ms then
+    Rate.hold_back_paused(queue, id, key, paused_until)
+    return true
+  elseif not limit then
     return false
   end
   local field = key_log_field .. key
   local window = recent_deliveries(queue, field)
   local room, next_at = SlidingWindow.room(window, limit, 1)
   if room == 0 then
-    hold_back(queue, id, key, next_at)
+    local due_at = hold_back(queue, id, key, next_at)
+    if not Rate.holds_back_after(queue.flow, due_at - 1) then
+      redis.call("HSET", queue.flow, held_until_field, due_at)
+    end
     return true
   end
   local log, expires_at = SlidingWindow.admit(window, 1)
@@ -106,8 +116,9 @@ function Rate.hold_back_or_count(queue, id, key)
   return false
 end
 
--- Makes the held-back messages of an ordering key due now, so that a raised rate applies to them. It examines at most `steps_left`
--- delayed messages, and returns how many steps remain. If these do not suffice, all the messages keep their time and their order.
+-- Makes the held-back messages of an ordering key due now, so that a raised rate or a shortened pause applies to them. It examines
+-- at most `steps_left` delayed messages, and returns how many steps remain. If these do not suffice, all the messages keep their
+-- time and their order.
 function Rate.end_hold(queue, key, steps_left)
   local first_due_at = redis.call("HGET", queue.flow, key_held_field .. key)
   local returns_at = math.ceil(tonumber(first_due_at or 0))
@@ -132,7 +143,8 @@ function Rate.end_hold(queue, key, steps_left)
   end
   for _, id in ipairs(held) do
     local score = tonumber(redis.call("ZSCORE", queue.delayed, id))
-    redis.call("ZADD", queue.delayed, string.format("%.17g", score + queue.now_ms - returns_at), id)
+    -- The sum of two times would lose the last bit of the fraction, and with it the order.
+    redis.call("ZADD", queue.delayed, string.format("%.17g", score - (returns_at - queue.now_ms)), id)
   end
   redis.call("HDEL", queue.flow, key_held_field .. key)
   return steps_left - #found / 2

@@ -13,6 +13,7 @@ from simpul_server.error_registry import SubscriptionUnknown
 from simpul_server.limits import NAME_BYTES_MAX
 from simpul_server.queue.admin.settings import (
     TopicSettings,
+    declared_in,
     explicit_defaults_in,
     is_subscription,
     limited_keys_in,
@@ -118,7 +119,10 @@ class TopicState(msgspec.Struct):
     explicit_defaults: list[str] | UnsetType = UNSET
     """The `settings` that somebody has set to the value of their default. Given only if there are any."""
     limited_keys: int | UnsetType = UNSET
-    """Number of ordering keys that have limits of their own. Given only if there are any."""
+    """Number of ordering keys that have limits of their own, or are paused. Given only if there are any."""
+    declared: dict[str, int | str | None] | UnsetType = UNSET
+    """The value that a program has last declared for each setting; null for the default. Given only if there are
+    any."""
 
 
 @read(
@@ -211,6 +215,7 @@ async def _read_state(queues: QueueContext, topic: Topic) -> tuple[TopicState, b
         settings=unpack(reply.settings),
         explicit_defaults=explicit_defaults_in(reply.settings) or UNSET,
         limited_keys=limited_keys_in(reply.settings) or UNSET,
+        declared=declared_in(reply.settings) or UNSET,
         subscription=topic.subscription,
         errors=[
             TopicError(message_id, at_ms, last_delivery(delivery.encode()).consumer, text)

@@ -1,9 +1,9 @@
-"""List the ordering keys that have limits of their own."""
+"""List the ordering keys that have limits of their own, or are paused."""
 
-from typing import Annotated
+from typing import Annotated, Any
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name, encode_name
@@ -41,15 +41,21 @@ class LimitedKey(msgspec.Struct):
     """Largest number of messages of this key in flight at one time."""
     key_rate: int | None
     """Largest number of deliveries of this key in any window of the topic's `per_ms`."""
+    paused: bool | UnsetType = UNSET
+    """`true` if the deliveries of this key are paused. Given only then."""
+    paused_until_ms: int | UnsetType = UNSET
+    """When the pause ends, in milliseconds since 1970. Not given if it lasts until the key is resumed."""
 
 
 class KeyLimitsPage(msgspec.Struct):
-    """One page of the ordering keys that have limits of their own."""
+    """One page of the ordering keys that have limits of their own, or are paused."""
 
     limits: list[LimitedKey]
     """About 1000 keys at most, in no order. Any page may be empty, and a key may be on two pages."""
     cursor: str | None
     """Value of `cursor` for the next page; null on the last page."""
+    now_ms: int | UnsetType = UNSET
+    """The time of Redis, in milliseconds since 1970. Given only if the page has a pause that ends."""
 
 
 @operation(
@@ -61,10 +67,19 @@ class KeyLimitsPage(msgspec.Struct):
     examples=(Example({"topic": "t"}, KeyLimitsPage([LimitedKey("acme", 8, 100)], None)),),
 )
 async def key_limits(queues: QueueContext, request: KeyLimitsRequest) -> KeyLimitsPage:
-    """List the ordering keys that have limits of their own, page by page."""
+    """List the ordering keys that have limits of their own or are paused, page by page."""
     topic = queues.topics.get(request.topic, request.subscription)
     only_key = b"" if request.key is None else encode_name("key", request.key)
     await check_known(queues, topic)
     page = await queues.scripts.call(KEY_LIMITS, topic, cursor=int(request.cursor or _SCAN_BOUNDARY), key=only_key)
-    limits = [LimitedKey(stored.key, stored.key_concurrency or None, stored.key_rate or None) for stored in page.limits]
-    return KeyLimitsPage(limits, None if page.cursor == _SCAN_BOUNDARY else page.cursor)
+    limits = [_limited_key(stored) for stored in page.limits]
+    now_ms = page.now_ms if any(limited.paused_until_ms for limited in limits) else UNSET
+    return KeyLimitsPage(limits, None if page.cursor == _SCAN_BOUNDARY else page.cursor, now_ms)
+
+
+def _limited_key(stored: Any) -> LimitedKey:
+    limited = LimitedKey(stored.key, stored.key_concurrency or None, stored.key_rate or None)
+    if stored.paused_until_ms:
+        limited.paused = True
+        limited.paused_until_ms = stored.paused_until_ms if stored.paused_until_ms > 0 else UNSET
+    return limited

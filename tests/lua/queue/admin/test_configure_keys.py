@@ -20,7 +20,7 @@ def limit(run: Runner, key: str, **limits: int) -> None:
 
 
 def listed(run: Runner, key: str = "") -> list[bytes | int]:
-    return run.call("queue.key_limits", "topic", key=key).fields[1:]
+    return run.call("queue.key_limits", "topic", key=key).fields[2:]
 
 
 def test_key_concurrency_of_a_key_overrides_that_of_the_topic_in_both_directions(run: Runner) -> None:
@@ -135,7 +135,7 @@ def test_raising_from_one_slot_is_accepted_for_another_key_and_with_while_runnin
 def test_limit_that_is_not_named_stays(run: Runner) -> None:
     limit(run, "a", key_concurrency=2, key_rate=1_000_000_000)
     limit(run, "a", key_concurrency=RESET)
-    assert listed(run) == listed(run, "a") == [b"a", 0, 1_000_000_000]
+    assert listed(run) == listed(run, "a") == [b"a", 0, 1_000_000_000, 0]
     assert listed(run, "b") == []
 
 
@@ -146,7 +146,7 @@ def test_limits_outlast_messages_and_an_idle_topic_vanishes_with_its_last_limit(
     limit(run, "a", key_concurrency=3)
     run.ack(run.receipt())
     run.process_due()
-    assert listed(run) == [b"a", 3, 0]
+    assert listed(run) == [b"a", 3, 0, 0]
     limit(run, "a", key_concurrency=RESET)
     run.process_due()
     assert run.topics() == set()

@@ -63,9 +63,9 @@ export class StoredErrors {
   }
 
   /** The Retry may come from the handler of a stored failure, which every later run would enter again. */
-  private countedRetry({ message, delayMs }: Retry): Retry {
+  private countedRetry({ message, delayMs, pauseKey }: Retry): Retry {
     const last = [...this.byThrown.values()].at(-1)!;
-    return new Retry(`${message}. This attempt counts: ${reasonFor(last)}`, { delayMs });
+    return new Retry(`${message}. This attempt counts: ${reasonFor(last)}`, { delayMs, pauseKey });
   }
 
   private advise(entries: string[]): void {

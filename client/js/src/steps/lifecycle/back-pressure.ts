@@ -21,7 +21,7 @@ export class BackPressure {
 
   /** Whether the error uses an attempt of its step. The others postpone the job, as in a plain step. */
   countsAsAttempt(error: unknown): boolean {
-    if (error instanceof Retry) return error.countAttempt;
+    if (error instanceof Retry) return error.countAttempt && !error.pauseKey; // only a nack pauses a key
     return error instanceof Reject || !causesOf(error).some((cause) => isStoreFull(cause) || this.isClosedTopic(cause));
   }
 
