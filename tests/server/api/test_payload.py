@@ -108,3 +108,29 @@ def test_brackets_after_a_string_are_nesting(before: bytes) -> None:
 def test_nesting_that_no_parser_takes_is_refused_and_not_a_crash() -> None:
     with pytest.raises(FieldInvalid):
         check(nested(50_000))
+
+
+ROWS = b'{"id":"3e456f-1e999","tags":["a",""]},' * 200
+"""Enough rows for the checks of long payloads. Their texts look like numbers that overflow."""
+
+
+@pytest.mark.parametrize("number", [b"1e999", b"1E+999", b"-1.5e+0309", b"1e0000400", b"2e308", b"1e+99999"])
+@pytest.mark.parametrize("place", [b"%b", b"%b,1", b'{"a":%b}', b"%b ", b"%b\n", b"%b\t", b"%b\r"])
+def test_number_that_overflows_is_refused_among_long_rows(number: bytes, place: bytes) -> None:
+    with pytest.raises(FieldInvalid):
+        check(b"[%b%b]" % (ROWS, place % number))
+
+
+def test_long_rows_with_hexadecimal_ids_are_checked_without_creating_their_objects(monkeypatch) -> None:
+    monkeypatch.delattr("orjson.loads")
+    check(b"[%b1e+16]" % ROWS)
+
+
+@pytest.mark.parametrize("texts", [b'"","]",""', b'"]","]"', b'"\\"]\\"",""', b'"\\\\","}","\\n"', b'"[","","{"'])
+def test_empty_texts_and_texts_with_brackets_do_not_change_the_depth(texts: bytes) -> None:
+    def between_texts(levels: int) -> bytes:
+        return b"[%b%b,%b,%b]" % (ROWS, texts, nested(levels - 1), texts)
+
+    check(between_texts(PAYLOAD_DEPTH_MAX))
+    with pytest.raises(FieldInvalid, match="deeper than 128"):
+        check(between_texts(PAYLOAD_DEPTH_MAX + 1))

@@ -33,6 +33,12 @@ def test_only_texts_outside_of_payloads_count(request_type: type[msgspec.Struct]
         count.check(msgspec.json.encode(body | {"topic": TEXTS}))
 
 
+def test_large_payload_does_not_hide_the_shortest_texts_beside_it() -> None:
+    body = {"then": {"data": "x" * 10 * TEXTS_MAX}, "topic": TEXTS}
+    with pytest.raises(FieldInvalid, match="outside of payloads"):
+        TextCount(BatchRequest).check(msgspec.json.encode(body))
+
+
 def test_checks_that_are_built_on_first_use_work_for_every_operation() -> None:
     refusal = FieldInvalid(field="body", reason="is wrong")
     for operation in OPERATIONS:
