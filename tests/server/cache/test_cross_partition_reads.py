@@ -89,3 +89,49 @@ async def test_a_sharded_redis_that_refuses_the_call_is_read_by_partition(
     )
     assert await values(filled) == await values(filled) == KEYS
     assert filled.scripts.calls.count("cache.get_across") == 1
+
+
+async def sources(node: DirectNode) -> list[str | None]:
+    response = await node.ask("/cache/mget", keys=KEYS)
+    return [entry.get("source") for entry in response["entries"]]
+
+
+async def test_first_local_read_is_one_call_and_keeps_copies(filled: DirectNode) -> None:
+    filled.caches.subscribe()
+    assert [set(await sources(filled)) for _ in range(2)] == [{"redis"}, {"local"}]
+    assert filled.scripts.calls == ["cache.get_copies_across"]
+    assert await values(filled, "local") == KEYS
+
+
+async def test_copies_from_one_call_expire_with_their_values(filled: DirectNode) -> None:
+    filled.caches.subscribe()
+    await filled.ask("/cache/put", key=KEYS[3], value=1, ttl_ms=60_000)
+    await sources(filled)
+    copies = [filled.near.held(filled.keys.partition_of(key.encode()).cache + key.encode()) for key in KEYS[2:4]]
+    assert [copy and copy.expires_at - copy.read_at <= 60.001 for copy in copies] == [False, True]
+
+
+async def test_value_that_is_overwritten_while_the_call_is_in_flight_is_not_kept(filled: DirectNode) -> None:
+    filled.caches.subscribe()
+    partition = filled.keys.partition_of(KEYS[5].encode())
+    newer_version = int(filled.link.ask("GET", partition.versions)) + 1
+    write = partial(filled.caches.wrote, partition, partition.cache + KEYS[5].encode(), newer_version)
+    filled.scripts.after["cache.get_copies_across"] = write
+    await sources(filled)
+    assert await sources(filled) == ["redis" if key == KEYS[5] else "local" for key in KEYS]
+
+
+@pytest.mark.parametrize("bytes_max", [0, 50, 200])
+async def test_partitions_that_do_not_fit_into_the_call_are_read_separately(filled, monkeypatch, bytes_max) -> None:
+    monkeypatch.setattr(cross_partition_reads, "BYTES_MAX", bytes_max)
+    assert await values(filled, "local") == KEYS
+    assert filled.near.sent == len(KEYS)
+
+
+@pytest.mark.parametrize("lost", ["fence", "versions"])
+async def test_no_copy_is_kept_from_a_partition_that_has_lost_data(filled: DirectNode, lost: str) -> None:
+    partitions = {filled.keys.partition_of(key.encode()): key.encode() for key in KEYS}
+    first, damaged, *_ = partitions
+    filled.link.ask("DEL", getattr(damaged, lost))
+    wanted = {partition: [partition.cache + name] for partition, name in partitions.items()}
+    assert list(await filled.caches.cross_partition_reader.read_and_keep(wanted, is_strong=False)) == [first]

@@ -23,6 +23,7 @@ REPEATS = [
 ]
 MODULES_WITHOUT_REPEATED_RULES = {
     "get_across": {"cache_reply", "fence", "limits"},  # its reply has another form, and the build adds the fence check
+    "get_copies_across": {"fence", "limits"},
     "publish_each": {"fan_out"},  # it does not serve subscriptions
     "put_combined": {"cache_reply"},
     "rate_limit_combined": {"admission"},  # cache.rate_limit uses it only for its reply
