@@ -31,6 +31,7 @@ FURTHER_SCRIPTS = {
     "/queue/settings": "queue.configure",
     "/queue/steps": "queue.admit",
     "/cache/get": "cache.get_or_lease",
+    "/cache/increment": "cache.increment_combined",
     "/cache/invalidate": "cache.begin_tag_removal cache.remove_tagged cache.remove_up_to_version cache.removal_outcome",
     "/cache/put": "cache.put_combined",
     "/cache/rate-limit": "cache.rate_limit_combined",

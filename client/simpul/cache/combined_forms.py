@@ -1,4 +1,4 @@
-"""What differs between combined puts and combined rate limits. `aio/combined_calls.py` has what they share."""
+"""What differs between combined puts, increments and rate limits. `aio/combined_calls.py` has what they share."""
 
 from __future__ import annotations
 
@@ -19,13 +19,18 @@ class CombinedForm(NamedTuple):
     looks_valid: Callable[[bytes], bool] | None
     """Whether a node will probably accept a call's body. None if only such calls have `may_combine`."""
     split_response: Callable[[bytes], list[bytes | None]]
-    """Returns the response that each call would have got alone, or None for a call that the node has skipped."""
+    """Returns what each caller reads of the response that it would have got alone, or None for a skipped call."""
     warns_of_loss: bool
     """Whether to log a warning if the event loop shuts down before a node has confirmed a call."""
 
 
 class _Stored(msgspec.Struct):
     versions: list[int]
+
+
+class _Added(msgspec.Struct):
+    values: list[int | None]
+    """The sum of each call, or None if it was skipped."""
 
 
 class _Decided(msgspec.Struct):
@@ -35,11 +40,16 @@ class _Decided(msgspec.Struct):
 
 
 _decode_stored = msgspec.json.Decoder(_Stored).decode
+_decode_added = msgspec.json.Decoder(_Added).decode
 _decode_decided = msgspec.json.Decoder(_Decided).decode
 
 
 def _split_versions(body: bytes) -> list[bytes | None]:
     return [b'{"ok":true,"version":%d}' % version for version in _decode_stored(body).versions]
+
+
+def _split_sums(body: bytes) -> list[bytes | None]:
+    return [None if value is None else b'{"value":%d}' % value for value in _decode_added(body).values]
 
 
 def _split_verdicts(body: bytes) -> list[bytes | None]:
@@ -57,6 +67,7 @@ def _split_verdicts(body: bytes) -> list[bytes | None]:
 
 
 PUTS = CombinedForm("/cache/put", b"puts", put_validity.looks_valid, _split_versions, warns_of_loss=True)
+INCREMENTS = CombinedForm("/cache/increment", b"increments", put_validity.looks_valid, _split_sums, warns_of_loss=True)
 # A correct program may end while its requests wait for their verdicts.
 RATE_LIMITS = CombinedForm("/cache/rate-limit", b"calls", None, _split_verdicts, warns_of_loss=False)
 AFTER_RATE_LIMITS = frozenset(

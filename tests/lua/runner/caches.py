@@ -86,6 +86,12 @@ class CacheCalls(BaseRunner):
         items = [{"value": value, "ttl_ms": ttl_ms} for _, value, ttl_ms in puts]
         return self.call("cache.put_combined", first, more_keys=more, items=items, request_id=request_id)
 
+    def increment_combined(self, *calls: tuple[str, int | str, int], request_id: str = "") -> Reply:
+        """Key, summand and ttl_ms of each increment."""
+        first, *more = (key for key, _, _ in calls)
+        items = [{"by": by, "ttl_ms": ttl_ms} for _, by, ttl_ms in calls]
+        return self.call("cache.increment_combined", first, more_keys=more, items=items, request_id=request_id)
+
     def rate_limit_combined(self, *calls: tuple[str, int, int], per_ms: int, **args: Any) -> Reply:
         """Key, limit and cost of each call."""
         first, *more = (key for key, _, _ in calls)

@@ -22,6 +22,7 @@ AUDITED = {
     "consume": "ARGV.consumer",
     "ack": "ARGV[FIRST.id]",
     "put": "KEYS.entry",
+    "increment": "KEYS.entry",
     "get_within_budget": "unpack(KEYS, FIRST.entry)",
     "rate_limit": "KEYS.rate_window",
 }
@@ -66,6 +67,7 @@ async def test_edit_of_a_script_reaches_all_of_150_concurrent_calls(tmp_path: Pa
 
                 async def use_cache() -> None:
                     await asyncio.gather(*(sp.put(name, 1) for name in NAMES))
+                    await asyncio.gather(*(sp.increment(name) for name in NAMES))
                     await asyncio.gather(*(sp.rate_limit(name, limit=9, per=60) for name in NAMES))
                     for first in range(0, len(NAMES), 50):
                         assert len(await sp.get_many(NAMES[first : first + 50], strong=True)) == 50
