@@ -22,6 +22,16 @@ test("an integer is read as a BigInt exactly if a number cannot hold it, at ever
     [`"${ID}"`, `${ID}`],
     [String.raw`["\":${ID}\\",${ID}]`, [`":${ID}\\`, ID]],
     [`[1763890000123456,${ID}]`, [1763890000123456, ID]],
+    // Each of these has two tokens that round to the same number.
+    [`[${ID},${ID + 1n},${ID}]`, [ID, ID + 1n, ID]],
+    [`{"2":${ID},"1":${ID + 1n}}`, { 2: ID, 1: ID + 1n }],
+    [`{"a":${ID},"a":${ID + 1n}}`, { a: ID + 1n }],
+    [`["id: ${ID + 1n}",${ID}]`, [`id: ${ID + 1n}`, ID]],
+    [`["id: ${10n ** 18n}",1e18,1E+18,0.1e19]`, [`id: ${10n ** 18n}`, 1e18, 1e18, 1e18]],
+    [`[${10n ** 18n},\t1e18]`, [10n ** 18n, 1e18]],
+    [`[${10n ** 18n},\r${10n ** 18n}.0]`, [10n ** 18n, 1e18]],
+    [`[-${10n ** 18n}, -${10n ** 19n}e-1]`, [-(10n ** 18n), -1e18]],
+    [`[${"9".repeat(400)},1e999]`, [10n ** 400n - 1n, Infinity]],
     [`{"__proto__":\n${ID}}`, Object.defineProperty({}, "__proto__", { value: ID, enumerable: true })],
   ]) {
     assert.deepEqual(parseJson(json), value);
