@@ -21,6 +21,7 @@ export function publishOnce({ publishers }: Context, topic: string, message: Out
   const publish = () => publishers.publish(topic, message, familyJob);
   if (!memory) return publish();
   const send = sendOf(publishers, topic, message);
+  if (memory.maySendAtOnce) return memory.remembering(send, publish(), (result) => replyOf(topic, result));
   return remembered(memory, topic, [send], async () => [await publish()]).then(([result]) => result!);
 }
 
@@ -91,7 +92,7 @@ async function remembered(
   const replies = await memory.once(sends, async (missing) => {
     const results = await publish(missing);
     results.forEach((result, at) => published.set(missing[at]!, result));
-    return results.map((result) => (isIdTaken(topic, result) ? undefined : replyOf(result)));
+    return results.map((result) => replyOf(topic, result));
   });
   return replies.map((reply, position) => published.get(position) ?? resultIn(reply as string | [string, boolean]));
 }
@@ -115,7 +116,10 @@ function identityOf(topic: string, { id, json }: Outgoing): string {
   return stringifyJson(["publish", topic, id, key, data, ownHeaders.sort()]);
 }
 
-function replyOf({ id, duplicate, dead }: Enqueued): SendReply {
+/** Undefined for a result that must not be remembered. */
+function replyOf(topic: string, result: Enqueued): SendReply | undefined {
+  if (isIdTaken(topic, result)) return undefined;
+  const { id, duplicate, dead } = result;
   return duplicate ? [id, dead === true] : id;
 }
 

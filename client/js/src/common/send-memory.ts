@@ -20,6 +20,14 @@ export interface Send {
 export type SendReply = string | [string, boolean] | boolean;
 
 export interface SendMemory {
+  /** Whether the job has no journal and may go on, so that `remembering` can replace `once`. */
+  readonly maySendAtOnce: boolean;
+  /** For a message that is already in flight. It needs one promise, whereas `once` needs a dozen. */
+  remembering<Result>(
+    send: Send,
+    sending: Promise<Result>,
+    replyOf: (result: Result) => SendReply | undefined,
+  ): Promise<Result>;
   /**
    * Returns the reply of each send. `perform` gets the positions of those that no earlier run has made, if there are
    * any. It returns their replies, with undefined for one that must not be remembered.

@@ -49,6 +49,31 @@ export class SentMessages implements SendMemory {
     private readonly getSteps: () => Steps,
   ) {}
 
+  get maySendAtOnce(): boolean {
+    return !this.run.owner.hasJournal && !this.run.misfit;
+  }
+
+  remembering<Result>(
+    send: Send,
+    sending: Promise<Result>,
+    replyOf: (result: Result) => SendReply | undefined,
+  ): Promise<Result> {
+    const remembered = sending.then(
+      (result) => {
+        this.inFlight.delete(remembered);
+        const reply = replyOf(result);
+        if (reply !== undefined) this.remember(send, reply);
+        return result;
+      },
+      (error: unknown) => {
+        this.inFlight.delete(remembered);
+        throw error;
+      },
+    );
+    this.inFlight.add(remembered);
+    return remembered;
+  }
+
   async once(sends: Send[], perform: Perform): Promise<(SendReply | undefined)[]> {
     const sending = this.sendMissing(sends, perform);
     this.inFlight.add(sending);
