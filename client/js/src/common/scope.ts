@@ -39,6 +39,8 @@ export class Scope {
   readonly open: Set<Scope>;
   /** Notified when a scope of the run ends or becomes blocked. */
   readonly changed: Condition;
+  /** This scope and those around it, from the inside out. */
+  readonly path: Scope[];
   /** A nested scope is a part of its step, and has the same time. Each attempt of a step starts anew. */
   startedAt: number;
   /** Whether a call in it has used a name of the journal. */
@@ -83,12 +85,8 @@ export class Scope {
   ) {
     this.open = parent?.open ?? new Set();
     this.changed = parent?.changed ?? new Condition();
+    this.path = parent ? [this, ...parent.path] : [this];
     this.startedAt = parent?.step?.startedAt ?? now();
-  }
-
-  /** This scope and those around it, from the inside out. */
-  get path(): Scope[] {
-    return [this, ...(this.parent?.path ?? [])];
   }
 
   /** The innermost running step that this scope is, or is in. */

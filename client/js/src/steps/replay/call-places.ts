@@ -75,12 +75,19 @@ export class CallPlaces {
   /** The place of a call that is being made. The journal is loaded if it is inside a step. */
   find(kind: CallKind, given: string): Place {
     const { lastReplayed, isResuming } = this.run.order;
-    const { lastPause } = this;
-    const place = { given, replayedUpTo: lastReplayed, lastPause, followsOutcome: isResuming, overlaps: false };
-    const isFlat = !this.journal.isScoped || isNamedAfterSignals(kind, given);
-    if (isFlat) return { ...place, parent: undefined, context: "certain" };
+    // A spread of these fields would take a quarter of the time of a replayed step.
+    const place: Place = {
+      given,
+      parent: undefined,
+      context: "certain",
+      replayedUpTo: lastReplayed,
+      lastPause: this.lastPause,
+      followsOutcome: isResuming,
+      overlaps: false,
+    };
+    if (this.runningCount === 0 || !this.journal.isScoped || isNamedAfterSignals(kind, given)) return place;
     const caller = this.run.callerScope;
-    return { ...place, ...this.contextOf(caller, caller === currentScope()) };
+    return Object.assign(place, this.contextOf(caller, caller === currentScope()));
   }
 
   onOpened(call: Scope, place: Place): void {

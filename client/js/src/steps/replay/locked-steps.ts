@@ -17,6 +17,7 @@ export class LockedSteps {
 
   /** `acquired` are the holds that the step's branch has taken with `acquire()`. Undefined if the step may go on. */
   check(step: Scope, acquired: readonly ExclusiveHold[], isReplayed: boolean): Promise<void> | undefined {
+    if (acquired.length === 0 && !step.path.some(({ exclusiveHold }) => exclusiveHold)) return undefined;
     const around = step.path.flatMap(({ exclusiveHold }) => exclusiveHold ?? []);
     for (const hold of [...around, ...acquired]) {
       const previous = this.lastSteps.get(hold);

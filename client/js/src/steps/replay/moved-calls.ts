@@ -75,6 +75,8 @@ export class MovedCalls {
 
   private knownName(call: Scope): string | undefined {
     const name = call.name.toWellFormed();
+    const hasMoves = this.journal.hasNestedSteps || this.takers.size > 0; // the entry of a move is nested
+    if (!hasMoves && this.journal.earlierStep(name)) return call.name;
     if (this.byLastPart().size === 0) return undefined;
     const moved = this.journal.earlierStep(controlName({ kind: "moved", step: name }));
     if (moved && readControlEntry(moved)) return moved.result as string;

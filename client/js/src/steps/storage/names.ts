@@ -5,11 +5,12 @@ import { createHash } from "node:crypto";
 export const NAME_BYTES_MAX = 512;
 /** Leaves room for the suffix of a control entry. */
 const STEM_BYTES_MAX = 480;
+const BYTES_PER_CHAR_MAX = 3;
 const BELOW = " > ";
 
 /** A node would refuse the name of a step only after the step has run. */
 export function checkName(name: string, of: "step" | "signal" | "cleanup"): void {
-  if (typeof name !== "string" || !/^\P{Cc}+$/u.test(name) || Buffer.byteLength(name) > NAME_BYTES_MAX) {
+  if (typeof name !== "string" || !/^\P{Cc}+$/u.test(name) || !fits(name, NAME_BYTES_MAX)) {
     throw new TypeError(`The name of a ${of} is a string of 1 to ${NAME_BYTES_MAX} bytes without control characters.`);
   }
 }
@@ -27,7 +28,7 @@ export function partsOf(name: string): string[] {
 }
 
 export function lastPartOf(name: string): string {
-  return partsOf(name).at(-1)!;
+  return name.includes(BELOW) ? partsOf(name).at(-1)! : name;
 }
 
 /** The names of the steps around a call, from the outside in. */
@@ -44,6 +45,6 @@ export function sha256(text: string): string {
   return createHash("sha256").update(text).digest("hex");
 }
 
-function fits(name: string): boolean {
-  return Buffer.byteLength(name) <= STEM_BYTES_MAX;
+function fits(name: string, bytesMax = STEM_BYTES_MAX): boolean {
+  return name.length * BYTES_PER_CHAR_MAX <= bytesMax || Buffer.byteLength(name) <= bytesMax;
 }
