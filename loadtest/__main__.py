@@ -17,6 +17,7 @@ from tests.harness.support import DEFAULT_FLAVOUR, ROOT
 
 NAMES = (
     "programs",
+    "payloads",
     "coroutines",
     "calls",
     "endpoints",
@@ -50,7 +51,7 @@ NAMES = (
     "cost",
     "middleware",
 )
-COMPARING = ("calls", "cost", "prefetch", "rate_limits", "replicas", "sleeps", "start")
+COMPARING = ("calls", "cost", "payloads", "prefetch", "rate_limits", "replicas", "sleeps", "start")
 """The measurements that take --against."""
 PAGES = (ROOT / "docs" / "performance.md", ROOT / "loadtest" / "README.md")
 """The pages that --write updates. The tables of a measurement are on at most one of them."""

@@ -6,20 +6,23 @@ import sys
 import uuid
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
+from typing import Any
 
 from redis.asyncio import Redis
-from saq import Queue, Worker
+from saq import Worker
 from saq.job import TERMINAL_STATUSES
 from saq.queue.redis import RedisQueue
 
 RESULT_S = 60
 SWEEP_S = 24 * 3600
 """A worker sweeps at its start and then at this interval. A sweep aborts any job that is just being dequeued."""
+Perform = Callable[[str, dict[str, Any]], Awaitable[Any]]
+"""Enqueues a job with this function and these arguments, and returns its result."""
 
 
-def open_queue(url: str) -> Queue:
+def open_queue(url: str, **options: Any) -> RedisQueue:
     """Without a socket timeout, which would end an idle worker's blocking read and lose a job that is in flight."""
-    return RedisQueue(Redis.from_url(url, socket_timeout=None))
+    return RedisQueue(Redis.from_url(url, socket_timeout=None), **options)
 
 
 async def empty(_context: object, *, number: int) -> int:
@@ -28,13 +31,18 @@ async def empty(_context: object, *, number: int) -> int:
 
 @asynccontextmanager
 async def round_trips(url: str) -> AsyncIterator[Callable[[int], Awaitable[int]]]:
-    """`Queue.apply` polls twice a second. This waits for the job's notification instead, which is much faster."""
-    queue = open_queue(url)
+    async with performing(open_queue(url)) as perform:
+        yield lambda number: perform("empty", {"number": number})
 
-    async def round_trip(number: int) -> int:
+
+@asynccontextmanager
+async def performing(queue: RedisQueue) -> AsyncIterator[Perform]:
+    """`Queue.apply` polls twice a second. This waits for the job's notification instead, which is much faster."""
+
+    async def perform(function: str, arguments: dict[str, Any]) -> Any:
         key = uuid.uuid4().hex
         ended = asyncio.create_task(queue.listen([key], lambda _, status: status in TERMINAL_STATUSES, RESULT_S))
-        job = await queue.enqueue("empty", key=key, number=number)
+        job = await queue.enqueue(function, key=key, **arguments)
         await ended
         await job.refresh()
         return job.result
@@ -46,7 +54,7 @@ async def round_trips(url: str) -> AsyncIterator[Callable[[int], Awaitable[int]]
         while not (await queue.redis.pubsub_numpat() and await queue.redis.exists(queue.namespace("sweep"))):  # noqa: ASYNC110
             await asyncio.sleep(0.01)
     try:
-        yield round_trip
+        yield perform
     finally:
         subscribed.cancel()
         await asyncio.wait([subscribed])

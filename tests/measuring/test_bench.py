@@ -19,6 +19,7 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
 @pytest.mark.parametrize(
     "name",
     [
+        "payloads",
         "coroutines",
         "calls",
         "prefetch",
@@ -48,7 +49,7 @@ def test_each_measurement_prints_figures(name: str) -> None:
         pytest.skip("no wrk on this machine")
     ran = bench(name)
     assert ran.returncode == 0, ran.stdout + ran.stderr
-    assert re.search(r"\| [\d,.]+ \|", ran.stdout)
+    assert re.search(r"\| [\d,.]+ [|·]", ran.stdout)
 
 
 @pytest.mark.release
