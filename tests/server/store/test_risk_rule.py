@@ -1,11 +1,13 @@
 """Which risks the facts about a primary and its replicas give. tests/cluster/redis/risks has real servers."""
 
+from dataclasses import replace
+
 import pytest
 
 from simpul_server.settings.config import load
 from simpul_server.settings.redis_url import Topology
 from simpul_server.store.connection.offers import Offers
-from simpul_server.store.risks.rule import ServerFacts, hazards_of_group, hazards_of_primary, how_to_accept
+from simpul_server.store.risks.rule import ServerFacts, how_to_accept, risks_of_group, risks_of_primary
 
 SAFE_INFO = {
     "role": "master",
@@ -30,9 +32,13 @@ def server(
     return ServerFacts(Offers(shown, replies), min_replicas_to_write=minimum)
 
 
+def with_setting(name: str, value: str, **info: str) -> ServerFacts:
+    return ServerFacts(replace(server(**info).offers, settings={name: value}))
+
+
 def risks(primary: ServerFacts, *replicas: ServerFacts | None, topology: Topology, **env: str) -> set[str]:
     by_address = {f"r:{number}": replica for number, replica in enumerate(replicas)}
-    return {hazard.risk for hazard in hazards_of_primary("p:1", primary, by_address, load(env), topology)}
+    return {risk.accepted_as for risk in risks_of_primary("p:1", primary, by_address, load(env), topology)}
 
 
 @pytest.mark.parametrize(
@@ -47,6 +53,17 @@ def risks(primary: ServerFacts, *replicas: ServerFacts | None, topology: Topolog
         (server(refuses="WAITAOF"), "fsync", set()),
         (server(refuses="CONFIG"), "replicas", {"crash"}),
         (server(aof_enabled=""), "replicas", {"crash"}),
+        (server(redis_version="8.2.0", io_threads_active="1"), "replicas", {"crash"}),
+        (server(redis_version="10.0.0", io_threads_active="1"), "primary", {"crash"}),
+        (server(redis_version="8.2.0", io_threads_active="1"), "fsync", set()),
+        (server(redis_version="8.2.0", io_threads_active="0"), "replicas", set()),
+        (server(redis_version="8.0.2", io_threads_active="1"), "replicas", set()),
+        (with_setting("io-threads", "4", redis_version="8.8.0"), "replicas", {"crash"}),
+        (with_setting("preload-file", "rdb:/backup/dump.rdb"), "replicas", {"crash"}),
+        (with_setting("preload-file", "rdb:/backup/dump.rdb"), "fsync", {"crash"}),
+        (with_setting("preload-file", ""), "replicas", set()),
+        (with_setting("no-appendfsync-on-rewrite", "yes"), "replicas", {"crash"}),
+        (with_setting("no-appendfsync-on-rewrite", "yes"), "fsync", set()),
         (server(maxmemory_policy=""), "replicas", {"eviction"}),
         (server(connected_slaves=""), "replicas", {"failover"}),
         (server(connected_slaves=""), "primary", set()),
@@ -98,10 +115,10 @@ def test_refused_wait_is_a_risk_under_sentinel_even_while_the_replica_is_away(re
     assert risks(primary, *[server()] * replicas, topology=Topology.SENTINEL, SIMPUL_IN_SYNC_MIN="1") == {"failover"}
 
 
-def test_servers_share_a_hazard_and_a_backup_replica_has_none() -> None:
+def test_servers_share_a_risk_and_a_backup_replica_has_none() -> None:
     evicting = {"maxmemory_policy": "allkeys-lru"}
     servers = {"a:1": server(**evicting), "b:1": server(**evicting), "c:1": server(slave_priority="0", **evicting)}
     config = load({"SIMPUL_ACCEPT_RISKS": "flush"})
-    (hazard,) = hazards_of_group(servers, config)
-    assert (hazard.risk, hazard.addresses) == ("eviction", ("a:1", "b:1"))
-    assert "SIMPUL_ACCEPT_RISKS=eviction,flush " in how_to_accept([hazard], config)
+    (risk,) = risks_of_group(servers, config)
+    assert (risk.accepted_as, risk.addresses) == ("eviction", ("a:1", "b:1"))
+    assert "SIMPUL_ACCEPT_RISKS=eviction,flush " in how_to_accept([risk], config)

@@ -15,7 +15,7 @@ from simpul_server.cli.node_requests import Node, NodeAway, Refusal
 from simpul_server.settings.config import Config
 from simpul_server.store.connection.dial import DialError
 from simpul_server.store.risks.rule import refusal_text
-from simpul_server.store.risks.survey import unaccepted_hazards
+from simpul_server.store.risks.survey import unaccepted_risks
 
 QUERY_TIMEOUT_S = 3.0
 LOCK = "simpul/host-maintenance"
@@ -85,11 +85,11 @@ def require_stopped_nodes(machine: Machine) -> None:
 def require_accepted_risks(settings: Config) -> None:
     """Raises Failure if a node with these settings would refuse its Redis, and so would never become ready."""
     try:
-        hazards = asyncio.run(unaccepted_hazards(settings))
+        risks = asyncio.run(unaccepted_risks(settings))
     except DialError as error:
         raise Failure(f"the node keeps its release, because Redis cannot be checked: {error}") from None
-    if hazards:
-        reason = refusal_text(hazards, settings)
+    if risks:
+        reason = refusal_text(risks, settings)
         raise Failure(f"the node keeps its release, because the new one would refuse Redis: {reason}")
 
 

@@ -36,6 +36,14 @@ FSYNC_IN_REWRITE = (
     "Set no-appendfsync-on-rewrite no on every server. All programs' writes then also wait for the disk during a "
     "rewrite. See docs/operate/redis-settings.md#change-a-setting"
 )
+ONE_IO_THREAD = (
+    "Put io-threads 1 into the configuration of every server, and restart them one at a time, the primary last. Redis "
+    "then serves all programs' connections with one thread"
+)
+NO_PRELOAD = (
+    "Remove preload-file from the configuration and the command line of every server, before its next start. First "
+    f"make sure that {_REWRITE_ENDED}"
+)
 SHOW_FSYNC = (
     "Make sure that every server has appendonly yes and appendfsync always. Then accept this risk, or grant "
     "+config|get, which also reveals the passwords of Redis. See docs/reference/redis-user.md"

@@ -1,10 +1,12 @@
 """What a Redis server offers beyond what Simpul requires, and which risks follow from what it lacks.
 
 Providers block commands, leave fields out of INFO and evict keys. A node's log, its metrics, `simpul status` and
-`simpul check` all take the risks from here. `store.risks` decides whether a node may use such a server.
+`simpul check` all take the risks of a server from here. `store.risks` adds those of its database and of a failover, and
+decides whether a node may use such a server.
 """
 
 import asyncio
+import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from enum import Enum
@@ -12,6 +14,7 @@ from typing import Any, NamedTuple
 
 import hiredis
 
+from simpul_server.settings.risks import RISKS
 from simpul_server.store.connection import advice
 from simpul_server.store.connection.first_rewrite import is_aof_incomplete
 from simpul_server.store.connection.incarnation import UNKNOWN, fields_of
@@ -23,6 +26,8 @@ OPTIONAL: dict[str, tuple[Any, ...]] = {
     "WAITAOF": ("WAITAOF", 0, 0, 1),
 }
 """The optional commands, each with a call that changes nothing and does not block."""
+_SETTINGS = ("no-appendfsync-on-rewrite", "io-threads", "preload-file")
+"""Those that `Offers.settings` has. Redis 6.2 reads only one in each call."""
 
 GUARDS = (
     *("evicts_any_key", "evicts_expiring_keys", "eviction_unknown"),
@@ -30,6 +35,9 @@ GUARDS = (
 )
 """The names of the risks that are metrics. The others depend on settings that a link reads only when it connects."""
 COMMANDS_UNTESTED = "commands_untested"
+AOF_INCOMPLETE = "aof_incomplete"
+IDENTITY_INCOMPLETE = "identity_incomplete"
+_AOF_SKIPPED = "aof_skipped"
 _ONLY_AS_PRIMARY = "cannot be used with replica"
 _NOT_SERVING_YET = ("LOADING", "MASTERDOWN")
 FAILOVER_LOSES = "a failover loses what the replica had not received yet"
@@ -57,6 +65,14 @@ class Risk(NamedTuple):
     breaks: tuple[Promise, ...]
     accepted_as: str = ""
     """Its name in SIMPUL_ACCEPT_RISKS. Such a risk is refused or accepted, and only the others are warnings."""
+    addresses: tuple[str, ...] = ()
+    """The servers that have it, once a survey has merged their risks."""
+
+    @property
+    def description(self) -> str:
+        """One sentence about a risk that has `accepted_as` and `addresses`."""
+        name = self.accepted_as
+        return f"Redis at {', '.join(self.addresses)} has the risk {name} ({self.cause}): {RISKS[name]}."
 
     @property
     def allows_two_holders(self) -> bool:
@@ -78,6 +94,8 @@ class Offers:
     """The errors, by command, of the permission probes that could not run."""
     is_aof_incomplete: bool = False
     """Whether `appendonly` was just turned on, and the first rewrite had not ended when the server was examined."""
+    settings: Mapping[str, str] = field(default_factory=dict)
+    """Those of _SETTINGS that the server has and shows."""
 
     def allows(self, command: str) -> bool:
         """Whether this command of OPTIONAL can be used."""
@@ -110,10 +128,12 @@ class Offers:
 
     @property
     def appendfsync(self) -> str:
-        match self.replies.get("CONFIG"):
-            case [_, bytes(value)] if value:
-                return value.decode("utf-8", "replace")
-        return UNKNOWN
+        return _setting_in(self.replies.get("CONFIG")) or UNKNOWN
+
+    @property
+    def _redis_version(self) -> tuple[int, ...]:
+        """Empty if it is hidden. Valkey reports 7.2.4."""
+        return tuple(map(int, re.findall(r"\d+", self.info.get("redis_version", ""))))
 
     @property
     def may_fsync_each_write(self) -> bool:
@@ -172,8 +192,7 @@ class Offers:
     def _may_confirm_fsync_early(self) -> bool:
         """Whether WAITAOF may have the defect that https://github.com/redis/redis/pull/13793 corrects. Valkey reports
         the version 7.2.4, and has the defect in 9.1."""
-        major = self.info.get("redis_version", "").partition(".")[0]
-        is_corrected = major.isdecimal() and int(major) >= 8
+        is_corrected = self._redis_version >= (8,)
         return self.appendfsync in ("everysec", UNKNOWN) and not is_corrected
 
     @property
@@ -190,7 +209,8 @@ class Offers:
             return self.risks
         if not self.can_fsync:
             return self.risks + self.fsync_off
-        risks = [risk for risk in self.risks if risk.accepted_as != "crash"]  # responses wait for the disk
+        # Responses wait for the disk, which helps only if a restart reads the file.
+        risks = [risk for risk in self.risks if risk.accepted_as != "crash" or risk.name == _AOF_SKIPPED]
         if self.appendfsync == "no":
             cause, effect = "SIMPUL_DURABILITY=fsync with appendfsync no", "Redis never fsyncs, so writes are refused"
             risks.insert(0, Risk("fsync_disabled", cause, effect, advice.FSYNC_ALWAYS, ()))
@@ -251,8 +271,9 @@ class Offers:
                 "only by the token counters. If it loses a grant, and breaks no connection or takes the granting "
                 "node with it, one holder of a lock is not promised"
             )
-            action = "Check the fencing token at the protected resource"
-            yield Risk("identity_incomplete", f"INFO lacks {absent}", effect, action, (Promise.ONE_HOLDER,), "failover")
+            cause = f"INFO lacks {absent}, so a lock can get two holders"
+            action = f"{advice.OTHER_REDIS}. Check the fencing token at the protected resource"
+            yield Risk(IDENTITY_INCOMPLETE, cause, effect, action, (Promise.ONE_HOLDER,), "failover")
 
     def _memory(self) -> Iterator[Risk]:
         if absent := self._absent("maxmemory", "used_memory"):
@@ -265,7 +286,7 @@ class Offers:
         if self.is_aof_incomplete:
             cause = "the first rewrite of the append-only file has not ended"
             effect = "a restart with appendonly yes would lose the keys of all programs"
-            yield Risk("aof_incomplete", cause, effect, advice.AWAIT_FIRST_REWRITE, ())
+            yield Risk(AOF_INCOMPLETE, cause, effect, advice.AWAIT_FIRST_REWRITE, ())
         if self.appendonly == "no":
             effect = "a crash loses what came after the last snapshot, and without snapshots a restart loses everything"
             action = advice.ENABLE_AOF if self.appendfsync == "always" else f"{advice.ENABLE_AOF}. {self._fsync_cure}"
@@ -279,6 +300,22 @@ class Offers:
         elif (self.appendonly, self.appendfsync) != ("yes", "always"):
             cause, effect = "its persistence settings are not visible", "it is unknown what a crash loses"
             yield Risk("crash_unknown", cause, effect, advice.SHOW_FSYNC, kept, "crash")
+        yield from self._defeats_of_fsync()
+
+    def _defeats_of_fsync(self) -> Iterator[Risk]:
+        """The settings with which even `appendfsync always` loses writes."""
+        kept, settings = (Promise.MESSAGES_KEPT,), self.settings
+        if settings.get("no-appendfsync-on-rewrite") == "yes":
+            cause, effect = "no-appendfsync-on-rewrite yes", "a crash during a rewrite loses the latest writes"
+            yield Risk("rewrite_skips_fsync", cause, effect, advice.FSYNC_IN_REWRITE, kept, "crash")
+        has_io_threads = self.info.get("io_threads_active", "0") != "0" or settings.get("io-threads", "1") != "1"
+        if has_io_threads and self._redis_version >= (8, 2):
+            cause = "io-threads above 1 on Redis 8.2 or later"
+            effect = "Redis replies before it has written, so even a crash of its process loses acknowledged writes"
+            yield Risk("replies_before_write", cause, effect, advice.ONE_IO_THREAD, kept, "crash")
+        if settings.get("preload-file"):
+            effect = "a restart loads that file instead of the append-only file, and loses all later writes"
+            yield Risk(_AOF_SKIPPED, "preload-file is set", effect, advice.NO_PRELOAD, kept, "crash")
 
     def _absent(self, *names: str) -> str:
         return " and ".join(name for name in names if not self.info.get(name))
@@ -286,10 +323,20 @@ class Offers:
 
 async def ask_offers(send: Send, info: bytes, untested: Mapping[str, str]) -> Offers:
     """Try the optional commands on the server whose reply to INFO this is. Raises the errors of `send`."""
-    replies = zip(OPTIONAL, await asyncio.gather(*(send(*words) for words in OPTIONAL.values())), strict=True)
-    allowed = {name: reply for name, reply in replies if not _is_refusal(reply)}
+    calls = OPTIONAL | {name: ("CONFIG", "GET", name) for name in _SETTINGS}
+    replies = dict(zip(calls, await asyncio.gather(*(send(*words) for words in calls.values())), strict=True))
+    allowed = {name: replies[name] for name in OPTIONAL if not _is_refusal(replies[name])}
+    settings = {name: value for name in _SETTINGS if (value := _setting_in(replies[name]))}
     fields = fields_of(info)
-    return Offers(fields, allowed, untested, await is_aof_incomplete(send, fields))
+    return Offers(fields, allowed, untested, await is_aof_incomplete(send, fields), settings)
+
+
+def _setting_in(config_reply: object) -> str:
+    """The value in a reply to CONFIG GET; empty if there is none."""
+    match config_reply:
+        case [_, bytes(value)]:
+            return value.decode("utf-8", "replace")
+    return ""
 
 
 def _is_refusal(reply: object) -> bool:

@@ -73,11 +73,11 @@ class RiskGate:
         """Raises RisksNotAccepted or DialError unless the primary at this address may be used."""
         if self._has_refused:
             await asyncio.sleep(RECHECK_S)
-        hazards = await Survey(self._config, self.risks_to_check).hazards([address])
-        self._has_refused = bool(hazards)
-        if hazards:
+        risks = await Survey(self._config, self.risks_to_check).risks([address])
+        self._has_refused = bool(risks)
+        if risks:
             refusal = RisksNotAccepted(address=address, reason="it can lose acknowledged writes")
-            refusal.remarks = (refusal_text(hazards, self._config),)  # a field would be cut off
+            refusal.remarks = (refusal_text(risks, self._config),)  # a field would be cut off
             raise refusal
 
     def record_pass(self) -> None:

@@ -15,10 +15,10 @@ from simpul_server.settings.risks import RISKS
 from simpul_server.store.connection.dial import DialError, Line, dial
 from simpul_server.store.connection.examination import read_info
 from simpul_server.store.connection.multiplexer import Multiplexer
-from simpul_server.store.connection.offers import Offers, ask_offers
+from simpul_server.store.connection.offers import Offers, Risk, ask_offers
 from simpul_server.store.connection.redis_permissions import Send
 from simpul_server.store.durability.replica_probe import dial_replica
-from simpul_server.store.risks.rule import Hazard, ServerFacts, hazards_of_group, hazards_of_primary, merged
+from simpul_server.store.risks.rule import ServerFacts, merged, risks_of_group, risks_of_primary
 from simpul_server.store.topology.by_hand import find_primaries
 from simpul_server.store.topology.group_connection import CONNECTION_ERRORS, describe_error
 
@@ -28,18 +28,18 @@ _SCAN_COUNT = 1000
 _OWN_PREFIX = b"simpul:"
 """The keys of a cluster with another name are no risk, because Simpul never flushes."""
 _CLIENT_NAME = "simpul-risks"
-_SETTINGS = ("appendonly", "min-replicas-to-write", "no-appendfsync-on-rewrite")
+_SETTINGS = ("appendonly", "min-replicas-to-write")
 _REPLICA = re.compile(r"\nslave\d+:ip=(.*?),port=(\d+),")
 
 
-async def unaccepted_hazards(config: Config) -> list[Hazard]:
+async def unaccepted_risks(config: Config) -> list[Risk]:
     """Why a new node with these settings would refuse its Redis. Raises DialError if that cannot be read."""
     url, names = parse(config.redis_url), RISKS.keys() - config.accepted_risks
     primaries: Iterable[str] = ()
     if names and url.topology is not Topology.GROUP:
         found = await find_primaries(Keys(config.cluster_name).partitions, url, config.store_timeout_ms / 1000)
         primaries = sorted({server.address for server in found.values()})
-    return await Survey(config, names).hazards(primaries)
+    return await Survey(config, names).risks(primaries)
 
 
 class Survey:
@@ -51,7 +51,7 @@ class Survey:
         self._url = parse(config.redis_url)
         self._timeout_s = config.store_timeout_ms / 1000
 
-    async def hazards(self, primaries: Iterable[str]) -> list[Hazard]:
+    async def risks(self, primaries: Iterable[str]) -> list[Risk]:
         """Those of the primaries at these addresses, and of their replicas. A replication group needs no primary.
 
         Raises DialError if one of the primaries cannot be read, or no server of the group.
@@ -62,10 +62,10 @@ class Survey:
             found = await self._of_group(tuple(primaries))
         else:
             of_primaries = await asyncio.gather(*map(self._of_primary, primaries))
-            found = merged(hazard for hazards in of_primaries for hazard in hazards)
-        return [hazard for hazard in found if hazard.risk in self._names]
+            found = merged(risk for risks in of_primaries for risk in risks)
+        return [risk for risk in found if risk.accepted_as in self._names]
 
-    async def _of_group(self, primaries: Collection[str]) -> list[Hazard]:
+    async def _of_group(self, primaries: Collection[str]) -> list[Risk]:
         """A server that is down is left out, because a group must be able to start without it."""
         addresses = tuple(dict.fromkeys((*self._url.seeds, *primaries)))
         results = dict(zip(addresses, await asyncio.gather(*map(self._try_to_read, addresses)), strict=True))
@@ -73,9 +73,9 @@ class Survey:
         for address, result in results.items():
             if isinstance(result, DialError) and (address in primaries or not servers):
                 raise result
-        return hazards_of_group(servers, self._config)
+        return risks_of_group(servers, self._config)
 
-    async def _of_primary(self, address: str) -> list[Hazard]:
+    async def _of_primary(self, address: str) -> list[Risk]:
         primary = await self._try_to_read(address)
         if isinstance(primary, DialError):
             raise primary
@@ -84,7 +84,7 @@ class Survey:
             at: result if isinstance(result, ServerFacts) else None
             for at, result in zip(primary.replicas, results, strict=True)
         }
-        return hazards_of_primary(address, primary, replicas, self._config, self._url.topology)
+        return risks_of_primary(address, primary, replicas, self._config, self._url.topology)
 
     async def _try_to_read(self, address: str, *, is_replica: bool = False) -> ServerFacts | DialError:
         try:
@@ -113,7 +113,7 @@ class Survey:
 
     async def _facts(self, send: Send, info: bytes, *, searches_keys: bool) -> ServerFacts:
         offers = await ask_offers(send, info, untested={})
-        appendonly, minimum, skips_fsync = await asyncio.gather(*(send("CONFIG", "GET", name) for name in _SETTINGS))
+        appendonly, minimum = await asyncio.gather(*(send("CONFIG", "GET", name) for name in _SETTINGS))
         if _is_yes(appendonly):
             offers = offers.with_aof_enabled()
         is_cluster_primary = offers.info.get("role") == "master" and self._url.topology is Topology.CLUSTER
@@ -122,7 +122,6 @@ class Survey:
             replicas=_replica_addresses(info),
             cluster_replicas=_count_own_replicas(await send("CLUSTER", "NODES")) if is_cluster_primary else 0,
             min_replicas_to_write=offers.min_replicas_to_write(minimum),
-            skips_fsync_in_rewrite=_is_yes(skips_fsync),
             has_foreign_keys=searches_keys and await _has_foreign_keys(send, offers),
         )
 

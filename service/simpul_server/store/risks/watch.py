@@ -12,7 +12,7 @@ from simpul_server.runtime.recent_result import SCRAPE_WAIT_S, RecentResult
 from simpul_server.settings.config import Config
 from simpul_server.settings.risks import RISKS
 from simpul_server.store.connection.dial import DialError
-from simpul_server.store.risks.rule import Hazard
+from simpul_server.store.connection.offers import Risk
 from simpul_server.store.risks.survey import Survey
 from simpul_server.store.topology.primaries import Primaries
 
@@ -30,7 +30,7 @@ class RiskWatch:
         self._due_at = -math.inf
 
     @property
-    def hazards(self) -> list[Hazard]:
+    def risks(self) -> list[Risk]:
         """Those that are not accepted, as of the last check."""
         return self._found.value or []
 
@@ -42,7 +42,7 @@ class RiskWatch:
 
     def collect(self) -> Iterator[Metric]:
         """A risk has no sample while it could not be checked."""
-        found = {hazard.risk for hazard in self.hazards}
+        found = {risk.accepted_as for risk in self.risks}
         is_checked = self._found.value is not None
         samples = (((name,), name in found) for name in RISKS if is_checked or name not in self._names)
         about = "1 while Redis has this risk, and SIMPUL_ACCEPT_RISKS does not name it."
@@ -51,8 +51,8 @@ class RiskWatch:
     def _used_primaries(self) -> list[str]:
         return [link.address for link in dict.fromkeys(self._primaries.table) if link.is_up]
 
-    async def _check(self) -> list[Hazard]:
+    async def _check(self) -> list[Risk]:
         try:
-            return await self._survey.hazards(self._used_primaries())
+            return await self._survey.risks(self._used_primaries())
         except DialError as error:
             raise StoreRefused(reason=str(error)) from error  # which is logged if it lasts

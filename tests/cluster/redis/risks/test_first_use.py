@@ -116,6 +116,16 @@ def test_durability_fsync_replaces_appendfsync_always_only_where_waitaof_is_reli
         assert checked(group.url, "--json", SIMPUL_DURABILITY="fsync", **STRICT)[1]["unaccepted_risks"] == expected
 
 
+@pytest.mark.parametrize(("flavour", "expected"), [("valkey-9", []), ("redis-8", ["crash"])])
+def test_io_threads_are_a_risk_only_where_redis_replies_before_it_has_written(
+    tmp_path: Path, flavour: str, expected: list[str]
+) -> None:
+    with redis_server(tmp_path, flavour, *SAFE, "--io-threads", "2") as server:
+        assert checked(server.url, "--json", **STRICT)[1]["unaccepted_risks"] == expected
+        promises = checked(server.url, "--json", SIMPUL_ACCEPT_RISKS="crash")[1]["promises"]
+        assert promises["messages_kept"] == (not expected)
+
+
 def test_documented_user_needs_the_documented_setting_and_sees_foreign_keys(tmp_path: Path) -> None:
     (accepted,) = re.findall(r"^SIMPUL_ACCEPT_RISKS=(.+)", PAGE.section("Accept the hidden setting"), re.MULTILINE)
     with redis_server(tmp_path / "redis", DEFAULT_FLAVOUR, *SAFE) as server:
