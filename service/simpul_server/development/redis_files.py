@@ -16,6 +16,13 @@ _BAD_FORMAT = re.compile(r"Bad file format reading the append only file(?: \S*?(
 _DAMAGED = re.compile("Bad file format|error in RDB reading|AOF MANIFEST FILE ERROR|Unable to obtain the AOF file")
 
 
+def remove_leftovers(folder: Path) -> None:
+    """Removes the files of rewrites and snapshots that a kill has interrupted. No server may run. Raises OSError."""
+    for pattern in ("temp-rewriteaof-*.aof", "temp-[0-9]*.rdb"):
+        for path in folder.glob(pattern):
+            path.unlink()
+
+
 def would_ignore(program: Path, folder: Path) -> bool:
     """Whether this server would not find the data in the folder. Raises OSError."""
     if not (folder / _PARTS).is_dir():

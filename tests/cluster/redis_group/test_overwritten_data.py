@@ -11,8 +11,10 @@ import pytest
 from simpul_server.cli.host.redis_setup import KEEP_SCRIPT
 from tests.cluster.redis_group.status import wait_until_on_disk
 from tests.harness.manual_pages import page
+from tests.harness.redis.leftovers import leftovers_removed
 from tests.harness.redis.redis_servers import ask
 from tests.harness.redis.replication_group import GroupMember
+from tests.harness.redis.simulated_disk import DiskMember
 from tests.harness.suite.release_tier import cases
 from tests.harness.support import DEADLINE_S, redis_server, wait_until
 
@@ -20,7 +22,7 @@ FLAVOURS = cases(("redis-6.2", "redis-7", "redis-8", "valkey-9"), in_ci=["redis-
 (MAKE_SNAPSHOT,) = (block.text for block in page("docs/operate/backup.md").blocks if "--dir overwritten" in block.text)
 
 
-class KeptServer(GroupMember):
+class KeptServer(DiskMember):
     def command(self, *options: str) -> list[str]:
         return ["sh", str(KEEP_SCRIPT), str(self.folder), *super().command(*options)]
 
@@ -103,6 +105,26 @@ def test_data_before_the_last_full_copy_is_recovered_after_backups_rewrites_and_
     server.copy(source)
     server.wait_for_links()
     assert recovered_keys(server, flavour) == {b"copied", b"later"}
+
+
+@pytest.mark.parametrize("flavour", cases(("redis-7", "redis-8", "valkey-9"), in_ci=["redis-8"]))
+def test_data_is_kept_if_the_full_copy_takes_seconds_to_load(servers, flavour):
+    """Redis 8 rewrites its manifest before it loads the copy, and the script sees that manifest too."""
+    server, source = servers
+    server.write("only here")
+    server.wait_for_links()
+    server.disk.set_fsync_ms(20)  # so that the manifest gets a later time than the snapshot
+    ask(server, "CONFIG", "SET", "key-load-delay", 2_500_000)
+    server.copy(source)
+    server.wait_for_links()
+    assert recovered_keys(server, flavour) == {b"only here"}
+
+
+def test_start_removes_the_files_of_interrupted_rewrites_and_copies(tmp_path):
+    server = KeptServer(tmp_path / "server")
+    with leftovers_removed(server.folder):
+        server.start()
+        server.kill()
 
 
 @pytest.mark.release

@@ -7,6 +7,7 @@ import pytest
 
 from simpul_server.cli.host import redis_pod
 from simpul_server.cli.host.redis_setup import KEEP_SCRIPT
+from tests.harness.redis.leftovers import leftovers_removed
 
 ENVIRONMENT = {"POD_NAME": "b", "REDIS_PASSWORD": "new", "REDIS_SETTINGS": '{"maxmemory": "1gb", "hz": 20}'}
 
@@ -44,6 +45,11 @@ def test_single_server_fsyncs_and_writes_without_a_replica(start: Start, tmp_pat
     conf = tmp_path / "redis.conf"
     assert start("server", "b") == ["/usr/bin/redis-server", str(conf)]
     assert {"appendfsync always", "requirepass new", "min-replicas-to-write 0"} <= set(conf.read_text().splitlines())
+
+
+def test_single_server_starts_without_the_files_of_interrupted_rewrites(start: Start, tmp_path: Path) -> None:
+    with leftovers_removed(tmp_path):
+        start("server", "b")
 
 
 def test_single_server_refuses_the_volume_of_a_group(start: Start) -> None:

@@ -35,9 +35,10 @@ has_replaced_data() {
 }
 
 # Redis saves a full copy as dump.rdb, and never writes to its old parts again. After a backup's BGSAVE, it does.
+# The manifest does not count, because Redis 8 rewrites it before it loads the copy.
 # Valkey 9.1 makes the received snapshot its new base instead. So does a restore, but with the number 1.
 was_full_copy() {
-    if [ -e dump.rdb ] && [ -z "$(find aof-links -type f -newer dump.rdb)" ]; then
+    if [ -e dump.rdb ] && [ -z "$(find aof-links -type f -newer dump.rdb ! -name '*.manifest')" ]; then
         return 0
     fi
     for base in aof-links.new/appendonlydir/*.base.rdb; do
@@ -69,6 +70,8 @@ watch_server() {
     done
 }
 
+# A killed Redis leaves the file of a rewrite or a copy, which is as large as its data, and never removes it.
+rm -f "$folder"/temp-rewriteaof-*.aof "$folder"/temp-[0-9]*.rdb
 (cd "$folder" && update_links)
 (cd "$folder" && watch_server) < /dev/null &
 exec "$@"

@@ -16,6 +16,7 @@ from pathlib import Path
 
 from simpul_server.cli.host import volume_lock, volume_marks
 from simpul_server.cli.host.redis_setup import DEFAULT_MAXMEMORY, KEEP_SCRIPT, Instance, RedisSetup, conf_text
+from simpul_server.development.redis_files import remove_leftovers
 from simpul_server.runtime.private_files import sync_folder, write_atomically
 
 _ALL_IPV4_ADDRESSES = "0.0.0.0"  # noqa: S104
@@ -66,6 +67,7 @@ def run_server(pod: Pod) -> None:
             "follow docs/operate/earlier-releases.md#move-the-chart-from-sentinel-to-a-group"
         )
     claim_volume(pod)
+    remove_leftovers(pod.folder)
     program = pod.setup.redis_program
     os.execv(program, [program, pod.write_conf("redis.conf")])  # noqa: S606
 
