@@ -34,17 +34,19 @@ Times = dict[str, list[float]]
 class Client(NamedTuple):
     title: str
     program: str | None
-    """A module of programs/payloads/, or None for the program in Node."""
+    """A module below loadtest, or None for the program in Node."""
     peer: str | None
     uses: tuple[str, ...] = USES
     shapes: tuple[str, ...] = SHAPES
 
 
+CELERY, SAQ = "peers.celery_payloads", "peers.saq_payloads"
+DJANGO_CACHE, DJANGO_TASKS = "programs.payloads.django_cache", "programs.payloads.django_task_backend"
 CLIENTS = (
-    Client("blocking, {} · Celery, redis-py", "blocking_client", "celery_peer"),
-    Client("async, {} · SAQ, redis.asyncio", "async_client", "saq_peer"),
-    Client("Django's cache, {} · RedisCache", "django_cache", "django_cache", ("set", "get")),
-    Client("Django's tasks, {} · Celery", "django_task_backend", "celery_peer", ("argument", "result"), ("objects",)),
+    Client("blocking, {} · Celery, redis-py", "programs.payloads.blocking_client", CELERY),
+    Client("async, {} · SAQ, redis.asyncio", "programs.payloads.async_client", SAQ),
+    Client("Django's cache, {} · RedisCache", DJANGO_CACHE, DJANGO_CACHE, ("set", "get")),
+    Client("Django's tasks, {} · Celery", DJANGO_TASKS, CELERY, ("argument", "result"), ("objects",)),
     Client("TypeScript, {} · BullMQ, ioredis", None, None, shapes=("objects",)),
 )
 
@@ -54,7 +56,7 @@ def start(stage: Stage, module: str | None, url: str, tree: Path = ROOT) -> Prog
     if module is None:
         command = node_command("payloads", built_client(stage, tree))
     else:
-        command = (sys.executable, "-m", f"loadtest.programs.payloads.{module}")
+        command = (sys.executable, "-m", f"loadtest.{module}")
     env = {"PYTHONPATH": str(tree / "client"), "NODE_PATH": str(node_program.MODULES), "C_FORCE_ROOT": "1"}
     program = stage.start(*command, url, env=env, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
     seconds = 0 if stage.options.quick else ROUND_S
