@@ -27,6 +27,7 @@ enum { REWRITE_RUNS, REWRITE_HELD, REWRITE_FAILS };
 
 static volatile struct {
   int64_t fsyncs, fsync_us, is_stalled, rewrite_mode, intercepted_rewrites;
+  int64_t sick_folder, sick_fsync_us, is_full;
 } *disk;
 static int has_overwritten;
 static pid_t first_pid;
@@ -51,6 +52,24 @@ static void path_of(int fd, const char *suffix, char path[PATH_MAX]) {
   ssize_t length = readlink(link, path, PATH_MAX - sizeof UNDO_SUFFIX);
   if (length < 0) abort();
   strcpy(path + length, suffix);
+}
+
+/* Whether this process works in the folder with a fault. Redis changes to the folder of its data. */
+static int is_sick(void) {
+  struct stat folder;
+  return disk && disk->sick_folder && !stat(".", &folder) && folder.st_ino == disk->sick_folder;
+}
+
+static int has_no_space_for(int fd) {
+  struct stat file;
+  return is_sick() && disk->is_full && !fstat(fd, &file) && S_ISREG(file.st_mode);
+}
+
+/* The C library does not call this for its streams. So Redis can still log, and a rewrite fails only at its fsync. */
+ssize_t write(int fd, const void *bytes, size_t count) {
+  if (!has_no_space_for(fd)) return syscall(SYS_write, fd, bytes, count);
+  errno = ENOSPC;
+  return -1;
 }
 
 static int64_t synced_size(int fd) {
@@ -92,7 +111,11 @@ int fsync(int fd) {
     errno = EIO;
     return -1;
   }
-  sleep_us(disk->fsync_us);
+  if (has_no_space_for(fd) && is_rewrite(fd)) {
+    errno = ENOSPC;
+    return -1;
+  }
+  sleep_us(disk->fsync_us + (is_sick() ? disk->sick_fsync_us : 0));
   while (disk->is_stalled) sleep_us(POLL_US);
   if (S_ISREG(before.st_mode)) set_synced_size(fd, before.st_size);
   if (has_overwritten) {

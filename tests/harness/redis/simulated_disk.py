@@ -1,4 +1,4 @@
-"""A disk for real servers, whose fsyncs a test can count, slow down and stall, and whose power it can cut.
+"""A disk for real servers, whose fsyncs a test can count, slow down and stall. It can also fill it, and cut its power.
 
 simulated_disk.c replaces the fsyncs of Redis, of its child processes, and of nodes. A file's content is durable up to
 its last fsync. Creating, renaming and deleting a file are durable at once. This needs Linux and a C compiler.
@@ -27,14 +27,14 @@ _UNDO_SUFFIX = ".undo"
 _UNDO_HEADER = struct.Struct("qq")
 _LOG_SUFFIX = ".log"
 _REWRITE_RUNS, _REWRITE_HELD, _REWRITE_FAILS = range(3)
+_OF_ALL_PROCESSES = ("fsyncs", "fsync_us", "is_stalled", "rewrite_mode", "intercepted_rewrites")
+_OF_ONE_FOLDER = ("sick_folder", "sick_fsync_us", "is_full")
 
 
 class _Control(ctypes.Structure):
     """The memory that is shared with the processes."""
 
-    _fields_ = tuple(
-        (name, ctypes.c_int64) for name in ("fsyncs", "fsync_us", "is_stalled", "rewrite_mode", "intercepted_rewrites")
-    )
+    _fields_ = tuple((name, ctypes.c_int64) for name in (*_OF_ALL_PROCESSES, *_OF_ONE_FOLDER))
 
 
 class SimulatedDisk:
@@ -57,6 +57,19 @@ class SimulatedDisk:
 
     def set_fsync_ms(self, duration_ms: float) -> None:
         self._control.fsync_us = round(duration_ms * 1000)
+
+    def slow_down(self, duration_ms: float, folder: Path | None = None) -> None:
+        """Each fsync of the Redis with its data in `folder` takes so much longer, until `heal`."""
+        self._control.sick_fsync_us = round(duration_ms * 1000)
+        self._control.sick_folder = (folder or self.folder).stat().st_ino
+
+    def fill(self, folder: Path | None = None) -> None:
+        """The Redis with its data in `folder` can store nothing until `heal`, also after a restart."""
+        self._control.is_full = True
+        self._control.sick_folder = (folder or self.folder).stat().st_ino
+
+    def heal(self) -> None:
+        self._control.sick_folder = self._control.sick_fsync_us = self._control.is_full = 0
 
     def stall(self) -> None:
         """No fsync ends until `resume`."""
