@@ -63,6 +63,13 @@ spec:
           annotations:
             summary: "A Redis replica does not keep up, so it cannot take over without losing writes"
             page: docs/operate/runbook.md#simpulreplicaslow
+        - alert: SimpulRedisDiskFault
+          expr: max by (server, fault) (avg_over_time(simpul_redis_disk_fault[5m])) > 0.5
+          for: 2m
+          labels: { severity: ticket }
+          annotations:
+            summary: "The disk of the Redis server {{ $labels.server }} has the fault {{ $labels.fault }}. Treat that server as dead, and repair or replace it"
+            page: docs/operate/runbook.md#simpulredisdiskfault
         - alert: SimpulNoLeader
           expr: simpul_raft_has_leader == 0 or (max_over_time(simpul_raft_has_leader[45s]) == 0 and count_over_time(simpul_raft_has_leader[45s]) > 1)
           for: 15s

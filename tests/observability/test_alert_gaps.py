@@ -31,6 +31,7 @@ SIGNALS = {
     "SimpulNoFailover": Signal('simpul_store_warning{kind="no_failover"}'),
     "SimpulFailoverBlocked": Signal("simpul_failover_blocked"),
     "SimpulReplicaSlow": Signal('simpul_store_warning{kind="slow_replica"}'),
+    "SimpulRedisDiskFault": Signal('simpul_redis_disk_fault{server="a:6379",fault="slow"}'),
     "SimpulNoLeader": Signal("simpul_raft_has_leader", good=1, bad=0),
     "SimpulLocksHeldBack": Signal("simpul_quarantine_left_seconds"),
     "SimpulDataLost": Signal("simpul_recent_data_losses"),

@@ -60,6 +60,20 @@ def test_restart_of_all_servers_within_a_minute_does_not_page(tmp_path):
     assert_alerts(tmp_path, {BLOCKED: "0 0 1 1 1 1 0x30"}, 15, {"until 8m": set()}, NAMES)
 
 
+@pytest.mark.parametrize(
+    ("values", "is_raised"),
+    [("0x8 1x40", True), ("0x8 1x4 0x40", False), ("0x48", False)],
+    ids=["a slow disk", "a burst, and the minute until the replica returns", "a busy Redis"],
+)
+def test_disk_alert_fires_only_for_a_fault_that_lasts(tmp_path, values, is_raised):
+    series = {
+        'simpul_redis_disk_fault{server="a:6379",fault="slow"}': values,
+        'simpul_redis_disk_fault{server="b:6379",fault="slow"}': "0x48",
+    }
+    expected = {("SimpulRedisDiskFault", "")} if is_raised else set()
+    assert_alerts(tmp_path, series, 15, {"until 12m": expected}, {"SimpulRedisDiskFault"})
+
+
 def test_blocked_failover_pages_with_its_command():
     (rule,) = (rule for rule in ALERTS if rule["alert"] == "SimpulFailoverBlocked")
     assert rule["labels"]["severity"] == "page"

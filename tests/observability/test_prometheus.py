@@ -270,6 +270,11 @@ def test_a_restart_that_may_have_lost_nothing_has_an_alert_of_its_own(
         ("SimpulNoFailover", 'simpul_store_warning{kind="no_failover"}', {}),
         ("SimpulFailoverBlocked", "simpul_failover_blocked", {}),
         ("SimpulReplicaSlow", 'simpul_store_warning{kind="slow_replica"}', {}),
+        (
+            "SimpulRedisDiskFault",
+            'simpul_redis_disk_fault{server="a:6379",fault="slow"}',
+            {"server": "a:6379", "fault": "slow"},
+        ),
         ("SimpulTopicWithoutWorker", 'simpul_topic_without_worker{topic="orders"}', {"topic": "orders"}),
         ("SimpulVoterUnreachable", 'simpul_voter_unreachable{peer="n3"}', {"peer": "n3"}),
         ("SimpulLeaseFileUnwritable", 'simpul_node_warning{kind="lease_file"}', {"kind": "lease_file"}),

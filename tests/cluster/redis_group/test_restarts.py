@@ -56,6 +56,23 @@ def test_stale_server_does_not_win_over_volumes_that_may_come_back(group, node):
     assert message_ids(node) == ["first", "second"]
 
 
+def test_new_cluster_waits_if_all_servers_come_back_without_their_volumes(group, node):
+    """For its first seconds, the log allows for disks that have no generation yet."""
+    publish(node, "first")
+    node.stop()
+    for server in group.servers:
+        wait_until_on_disk(server)
+    cut_power(group.servers)
+    volumes = {server: move_volume_aside(server) for server in group.servers}
+    for server in group.servers:
+        server.start()
+    node.start(ready=False)
+    wait_for_text(node, "wrong", "came back without the latest generation")
+    for server, volume in volumes.items():
+        restore_volume(server, volume)
+    assert message_ids(node) == ["first"]
+
+
 def test_server_with_writes_that_the_others_lost_is_never_overwritten(group, node, tmp_path):
     publish(node, "first")
     primary, replica, latest = group.wait_until_in_sync(node)

@@ -5,7 +5,7 @@ from typing import Protocol
 from simpul_server.decisions.node.admission import accepted_of
 from simpul_server.decisions.replicated.state import State
 from simpul_server.store.topology.group import Group
-from simpul_server.store.topology.group_view import LeaderNotice
+from simpul_server.store.topology.group_view import DiskNotice, LeaderNotice
 from simpul_server.store.topology.moving_address import MovingAddress
 
 
@@ -20,8 +20,8 @@ class NodeRules(Protocol):
     def follow_log(self, state: State) -> None:
         """Passes on what the connections need from the log to find the primary. Call this after each decision."""
 
-    def on_notice(self, notice: LeaderNotice | None) -> None:
-        """Call this with the notice in each response of the leader."""
+    def on_notice(self, notice: LeaderNotice | None, disks: DiskNotice) -> None:
+        """Call this with the notices in each response of the leader."""
 
 
 class ExternalNodeRules:
@@ -41,7 +41,7 @@ class ExternalNodeRules:
         if self._moving_address is not None:
             self._moving_address.accepted = accepted_of(state)
 
-    def on_notice(self, notice: LeaderNotice | None) -> None:
+    def on_notice(self, notice: LeaderNotice | None, disks: DiskNotice) -> None:
         """A notice concerns only a replication group."""
 
 
@@ -59,6 +59,6 @@ class GroupNodeRules:
     def follow_log(self, state: State) -> None:
         self._group.follow(state.group.choice.address if state.group else "", state.cluster_id)
 
-    def on_notice(self, notice: LeaderNotice | None) -> None:
+    def on_notice(self, notice: LeaderNotice | None, disks: DiskNotice) -> None:
         """The leader says why there is no primary, so that this node's errors can say it."""
-        self._group.on_notice(notice)
+        self._group.on_notice(notice, disks)

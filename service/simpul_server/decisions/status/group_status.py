@@ -8,20 +8,27 @@ from typing import Literal, NamedTuple
 
 import msgspec
 
-from simpul_server.decisions.leader.group.core.disks import has_data_on_disk, in_sync_run_ids
+from simpul_server.decisions.leader.group.core.disks import (
+    counted_members,
+    has_data_on_disk,
+    in_sync_run_ids,
+    lacks_file,
+)
 from simpul_server.decisions.leader.group.core.eligibility import is_eligible, minimum_of
 from simpul_server.decisions.leader.group.core.roles import chosen_view, why_unused
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.state import State
+from simpul_server.decisions.status.group_disks import COPIES_FAIL, describe_slow_disk, is_left_out
 from simpul_server.store.topology.group import Group
 from simpul_server.store.topology.group_connection import describe_error
-from simpul_server.store.topology.group_view import LINK_ADVICE, START_OPTION, ServerView, is_receiving_copy
+from simpul_server.store.topology.group_view import LINK_ADVICE, START_OPTION, DiskNotice, ServerView, is_receiving_copy
 
 ServerState = Literal["primary", "promoting", "in_sync", "backup", "syncing", "unassigned", "unused", "unreachable"]
 Results = Mapping[str, ServerView | Exception]
 _DISK_FAILED = (
     "it cannot write to its disk. Its log has the cause: free space or repair the disk, and run `BGREWRITEAOF` there"
 )
+_NO_FILE = "it has no append-only file, but the primary has one, so it stays out of the in-sync set. Set appendonly yes"
 
 
 class GroupServer(msgspec.Struct, frozen=True):
@@ -32,7 +39,8 @@ class GroupServer(msgspec.Struct, frozen=True):
     state: ServerState
     """`promoting`: chosen, but not accepted yet. `in_sync`: its disk has every acknowledged write, and it can take
     over. `backup`: it replicates with `replica-priority 0`. `syncing`: it is loading, copying, saving its copy or
-    catching up. `unassigned`: it waits for a role. `unused`: the leader leaves it alone."""
+    catching up, or its disk keeps it out of the in-sync set. `unassigned`: it waits for a role. `unused`: the
+    leader leaves it alone."""
     detail: str = ""
     """Why it is in that state, and what to do; empty if there is nothing to add."""
     version: str | None = None
@@ -59,7 +67,7 @@ class GroupRisks(NamedTuple):
 
 async def group_servers(group: Group | None, machine: DecisionMachine) -> list[GroupServer]:
     """Empty without a group."""
-    return describe_servers(await group.survey_for_status(), machine.state) if group else []
+    return describe_servers(await group.survey_for_status(), machine.state, group.disks) if group else []
 
 
 async def group_risks(group: Group | None, machine: DecisionMachine) -> GroupRisks:
@@ -68,10 +76,11 @@ async def group_risks(group: Group | None, machine: DecisionMachine) -> GroupRis
         return GroupRisks([], [])
     results, state = await group.survey_for_status(), machine.state
     refusals = (_refusal_advice(refusal) for refusal in group.notice.refusals)
-    return GroupRisks([*_obstacles(results, state), *refusals], list(_server_problems(results, state)))
+    problems = [*_server_problems(results, state, group.disks), *_disk_problems(group.disks)]
+    return GroupRisks([*_obstacles(results, state, group.disks), *refusals], problems)
 
 
-def describe_servers(results: Results, state: State) -> list[GroupServer]:
+def describe_servers(results: Results, state: State, disks: DiskNotice) -> list[GroupServer]:
     views = _views(results)
     primary = chosen_view(views, state)
     servers = []
@@ -81,7 +90,26 @@ def describe_servers(results: Results, state: State) -> list[GroupServer]:
             continue
         generation, rounds = view.progress if view.cluster_id else (None, None)
         servers.append(GroupServer(address, *_state_of(view, primary, views, state), view.version, generation, rounds))
-    return servers
+    return [_with_verdict_on_disk(server, disks, state) for server in servers]
+
+
+def _with_verdict_on_disk(server: GroupServer, disks: DiskNotice, state: State) -> GroupServer:
+    """The leader's verdict is the cause of what this node sees. A slow server can miss the deadline of the status, and
+    the leader has its report, so the log gives its state."""
+    if server.address in disks.failing_copies and server.state in ("syncing", "unassigned"):
+        return msgspec.structs.replace(server, detail=COPIES_FAIL)
+    slow_disk = describe_slow_disk(server.address, disks, state)
+    if not slow_disk or server.state in ("unused", "promoting"):
+        return server
+    shown = _state_in_log(server.address, state) if server.state == "unreachable" else server.state
+    return msgspec.structs.replace(server, state=shown, detail=f"it {slow_disk}")
+
+
+def _state_in_log(address: str, state: State) -> ServerState:
+    if state.group is not None and state.group.choice.address == address:
+        return "promoting" if state.is_promoting else "primary"
+    is_complete = any(member.address == address and member.standing.is_complete for member in counted_members(state))
+    return "in_sync" if is_complete and not state.is_promoting else "syncing"
 
 
 def _views(results: Results) -> list[ServerView]:
@@ -125,6 +153,8 @@ def _describe_unassigned(view: ServerView) -> str:
 def _state_of_replica(
     view: ServerView, primary: ServerView, views: list[ServerView], state: State
 ) -> tuple[ServerState, str]:
+    if view.is_linked and lacks_file(view.persistence, primary.persistence):
+        return "syncing", _NO_FILE
     if view.is_linked and not _is_on_disk(view, state):
         return "syncing", _describe_unsaved(view)
     if view.is_linked and view.is_backup:
@@ -141,7 +171,7 @@ def _state_of_replica(
     return "syncing", detail
 
 
-def _obstacles(results: Results, state: State) -> Iterator[Advice]:
+def _obstacles(results: Results, state: State, disks: DiskNotice) -> Iterator[Advice]:
     views = _views(results)
     if watched := [view.address for view in views if view.has_sentinel]:
         detail = f"A sentinel watches {', '.join(watched)}, and can undo a failover."
@@ -149,9 +179,11 @@ def _obstacles(results: Results, state: State) -> Iterator[Advice]:
     primary = chosen_view(views, state)
     if primary is None or state.is_promoting:
         return  # that is a fault, and not a risk
-    servers = describe_servers(results, state)
+    servers = describe_servers(results, state, disks)
     # A replica that is not linked may never be, as with a wrong password.
-    replicas = [view for view in views if view.follows == primary.address and view.is_linked]
+    linked = (view for view in views if view.follows == primary.address and view.is_linked)
+    able = (view for view in linked if not lacks_file(view.persistence, primary.persistence))
+    replicas = [view for view in able if not is_left_out(view.address, disks, state)]
     missing = [server.address for server in servers if server.state not in ("primary", "in_sync", "backup")]
     action = f"Start or repair {', '.join(missing)}." if missing else "Add a server whose replica-priority is not 0."
     if not any(server.state == "in_sync" for server in servers):
@@ -161,7 +193,7 @@ def _obstacles(results: Results, state: State) -> Iterator[Advice]:
         yield Advice(f"A failover of Redis at {primary.address} would not restore writes: {needs}.", action)
 
 
-def _server_problems(results: Results, state: State) -> Iterator[Advice]:
+def _server_problems(results: Results, state: State, disks: DiskNotice) -> Iterator[Advice]:
     primary = chosen_view(_views(results), state)
     if state.group is None or primary is None or state.is_promoting:
         return
@@ -174,11 +206,18 @@ def _server_problems(results: Results, state: State) -> Iterator[Advice]:
     for view in _views(results):
         if view.has_disk_failed:
             yield advice_in(f"{view.address} has a failed disk: {_DISK_FAILED}")
-    for server in describe_servers(results, state):
-        if server.state == "unused":
+    for server in describe_servers(results, state, disks):
+        if server.state == "unused" or server.detail == _NO_FILE:
             yield advice_in(f"{server.address} is not used: {server.detail}")
         elif server.state == "unreachable":
             yield Advice(f"{server.address} is unreachable from this node.", "Start it, or repair the network to it.")
+
+
+def _disk_problems(disks: DiskNotice) -> Iterator[Advice]:
+    for address in disks.failing_copies:
+        yield advice_in(f"{address} is not used: {COPIES_FAIL}")
+    for address, reason in disks.unmeasured.items():
+        yield advice_in(f"A slow disk of {address} would go unnoticed, and delay every write: {reason}")
 
 
 def _refusal_advice(refusal: str) -> Advice:

@@ -1,7 +1,7 @@
 """Finds the Redis servers whose disks are slow, by sampling them while they serve the cluster's writes.
 
 The check runs only for a status request, on connections of its own. It writes nothing, so it learns nothing about an
-idle server.
+idle server. It finds disks that are too fast for the leader's rule in a replication group, and needs no setting.
 """
 
 import asyncio
@@ -53,15 +53,15 @@ class SlowDisks:
         self._findings: dict[str, tuple[float, str]] = {}
         """By address: when its disk was last found to be slow, and how."""
 
-    async def current(self) -> list[str]:
-        """A sentence about each server with a slow disk."""
+    async def current(self) -> dict[str, str]:
+        """By address: a sentence about each server with a slow disk."""
         if steady_s() - self._checked_at_s >= CACHED_S:
             await self._check.refresh(WAIT_S)
-        return [
-            f"Redis at {address} {problem}."
+        return {
+            address: f"Redis at {address} {problem}."
             for address, (found_at_s, problem) in sorted(self._findings.items())
             if steady_s() - found_at_s < SHOWN_S
-        ]
+        }
 
     async def _check_all(self) -> None:
         links = [link for link in self._primaries.links if link.offers and link.offers.appendonly == "yes"]

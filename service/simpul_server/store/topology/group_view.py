@@ -3,6 +3,8 @@
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
+import msgspec
+
 from simpul_server.settings.redis_url import join
 from simpul_server.store.durability.persistence import Persistence, persistence_of
 from simpul_server.store.fence_format import generation_of
@@ -77,6 +79,10 @@ class ServerView(NamedTuple):
     """Whether it is loading, or expects a full copy. Its primary may have refused that: see `is_receiving_copy`."""
     copy_recipients: tuple[str, ...] = ()
     """The announced addresses of the replicas for which it is preparing or sending a full copy."""
+    full_copies: int = 0
+    """How many it has begun to send."""
+    received_bytes: int = 0
+    """How much it has received of the full copy in flight."""
     is_backup: bool = False
     """Whether it is a replica with `replica-priority 0`."""
     has_disk_failed: bool = False
@@ -124,6 +130,17 @@ class LeaderNotice(NamedTuple):
     """About each server that refuses a command of a failover."""
 
 
+class DiskNotice(msgspec.Struct, array_like=True, frozen=True):
+    """What the leader has found out about the servers' disks, by address. It sends this with each response, too."""
+
+    slow_ms: dict[str, int] = {}
+    """How long an fsync of each slow disk takes."""
+    failing_copies: tuple[str, ...] = ()
+    """The replicas whose full copies fail again and again."""
+    unmeasured: dict[str, str] = {}
+    """Why a server does not report its fsyncs, and what to do."""
+
+
 def view_of(
     address: str,
     info: Mapping[str, str],
@@ -156,6 +173,8 @@ def view_of(
         is_linked=info.get("master_link_status") == "up",
         awaits_copy=is_loading or info.get("master_sync_in_progress") == "1",
         copy_recipients=tuple(join(replica.get("ip", "").lower(), replica.get("port", "")) for replica in recipients),
+        full_copies=int(info.get("sync_full", 0)),
+        received_bytes=int(info.get("master_sync_read_bytes", 0)),
         is_backup=info.get("slave_priority") == "0",
         has_disk_failed=(
             refuses_writes_for_disk or info.get("aof_last_write_status") == "err" or persistence.has_rewrite_failed

@@ -106,6 +106,10 @@ def _choosing_any_first_primary(patch: pytest.MonkeyPatch) -> None:
     patch.setattr(roles, "_may_be_overtaken", lambda *_: False)
 
 
+def _are_all_empty_in_first_generation(observed, state):
+    return not (disks.saved_generation(state) or any(view.has_keys for view in observed.views))
+
+
 BROKEN_RULES = {
     "a server restarts as a primary": BrokenRule(
         _starting_as_primary, "in sync", 1, "b restarts at once, disk snapshot"
@@ -164,6 +168,9 @@ BROKEN_RULES = {
         "two servers",
         2,
         "a crashes|b restarts at once, disk snapshot",
+    ),
+    "empty servers are taken for new ones": BrokenRule(
+        _replacing("_has_never_had_data", _are_all_empty_in_first_generation, choice), "empty servers", 1, "volumes"
     ),
     "the first start ignores the data": BrokenRule(
         _choosing_any_first_primary,

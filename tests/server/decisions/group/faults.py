@@ -12,6 +12,9 @@ from tests.server.decisions.group.server import OTHER_PROGRAM, Data, Server, gen
 
 Event = tuple[str, Callable[[], World]]
 DISKS = ("current", "unflushed", "snapshot", "old", "empty", "detached")
+EXITS_MAX = 2
+"""A server that has exited more often for its full disk stays down until that has space. The only good copy could
+otherwise be promoted for ever."""
 
 
 def faults(world: World) -> Iterator[Event]:
@@ -29,6 +32,8 @@ def faults(world: World) -> Iterator[Event]:
         yield "the nodes start from an old log", partial(_with_old_log, world)
     if all(server.is_up for server in world.servers):
         yield "the power fails", partial(_without_power, world)
+        if world.log.state.group is not None and all(_can_start_with(server, "empty") for server in world.servers):
+            yield "all servers restart without their volumes", partial(_without_volumes, world)
         if world.log.is_generation_new and not world.servers[0].fsyncs_always:
             yield "the power fails, and the disks lose the new generation", partial(_without_new_generation, world)
     if _waits_for_servers(world):
@@ -55,7 +60,13 @@ def _restarted_nodes(world: World) -> World:
 
 
 def _without_power(world: World) -> World:
-    return _restarted_nodes(world._replace(servers=tuple(map(_stopped, world.servers))))
+    return _restarted_nodes(world._replace(servers=tuple(map(Server.stopped, world.servers))))
+
+
+def _without_volumes(world: World) -> World:
+    """The volumes can come back, so no write is lost without a trace."""
+    servers = tuple(server.restarted(())._replace(detached=server.on_disk) for server in world.servers)
+    return world._replace(servers=servers, may_need_operator=True)
 
 
 def _without_new_generation(world: World) -> World:
@@ -81,7 +92,11 @@ def _with_old_log(world: World) -> World:
 
 def _faults_of(world: World, server: Server) -> Iterator[Event]:
     name = server.address
-    yield f"{name} crashes", lambda: world.with_server(_stopped(server))
+    yield f"{name} crashes", lambda: world.with_server(server.stopped())
+    if server.fsyncs_always and not server.is_disk_slow:
+        yield f"the disk of {name} gets slow", lambda: world.with_server(server._replace(is_disk_slow=True))
+    if not any(other.is_disk_full for other in world.servers):
+        yield f"the disk of {name} gets full", lambda: world.with_server(server._replace(is_disk_full=True))
     if not server.is_hidden:
         yield f"{name} is hidden from the leader", lambda: world.with_server(server._replace(is_hidden=True))
     if world.source_of(server) is not None:
@@ -139,7 +154,12 @@ def repairs(world: World) -> Iterator[Event]:
     if world.late is not None:
         yield "the delayed message arrives", partial(_with_late_message, world)
     for server in world.servers:
-        if not server.is_up:
+        if server.is_disk_slow or server.is_disk_full:
+            healthy = server._replace(
+                is_disk_slow=False, is_disk_full=False, have_copiesed=False, exits_for_disk=0
+            )
+            yield f"the disk of {server.address} is healthy again", partial(world.with_server, healthy)
+        if not server.is_up and server.exits_for_disk <= EXITS_MAX:
             yield f"{server.address} starts, disk current", lambda server=server: _started(world, server, "current")
         elif server.is_hidden or server.is_cut_off:
             healed = server._replace(is_hidden=False, is_cut_off=False)
@@ -156,10 +176,6 @@ def _with_late_message(world: World) -> World:
         if lacks_copy:
             world = world.with_server(server._replace(is_copy_unnoticed=True))
     return world
-
-
-def _stopped(server: Server) -> Server:
-    return server.saved()._replace(data=server.on_disk, is_up=False, is_hidden=False, is_cut_off=False)
 
 
 def _can_start_with(server: Server, disk: str) -> bool:
@@ -212,6 +228,11 @@ def _with_lagging_replica(world: World) -> World:
     return world.with_server(world.at("c")._replace(is_cut_off=True))._replace(is_write_due=True).settled()
 
 
+def _with_disk_of_c(**fault: bool) -> World:
+    world = _serving(World(_unassigned(fsyncs_always=True)))
+    return world.with_server(world.at("c")._replace(**fault))
+
+
 def _with_stranger() -> World:
     """The third address leads to a server that is not the group's."""
     world = _serving(World(_unassigned()))
@@ -241,6 +262,9 @@ STARTS: dict[str, Callable[[], World]] = {
     "one replica lags": lambda: _with_lagging_replica(_serving(World(_unassigned()))),
     "appendfsync always": lambda: _serving(World(_unassigned(fsyncs_always=True))),
     "empty servers": lambda: World(_unassigned()),
+    "empty servers with appendfsync always": lambda: World(_unassigned(fsyncs_always=True)),
+    "a slow replica": lambda: _with_disk_of_c(is_disk_slow=True).settled(),
+    "a full disk": lambda: _with_disk_of_c(is_disk_full=True),
     "two servers": lambda: _serving(World(_unassigned(2), minimum=0)),
     "minimum 0": lambda: _serving(World(_unassigned(), minimum=0)),
     "priority 0": _with_backup_replica,

@@ -15,7 +15,12 @@ from typing import NamedTuple
 
 from simpul_server.decisions.replicated.commands import ChoosePrimary
 from tests.server.decisions.group.faults import STARTS, Event, faults, repairs
-from tests.server.decisions.group.invariants import Violation, require_recovery, require_service
+from tests.server.decisions.group.invariants import (
+    Violation,
+    require_recovery,
+    require_service,
+    require_service_despite_disk,
+)
 from tests.server.decisions.group.model import RoleCommand, World
 
 _STEPS_MAX = 400
@@ -40,6 +45,7 @@ class _Visit(NamedTuple):
             world = happen()
             if world is None:
                 require_service(self.world)
+                require_service_despite_disk(self.world)
                 if not any(repairs(self.world)):
                     require_recovery(self.world)
         except Violation as violation:

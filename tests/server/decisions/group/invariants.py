@@ -13,6 +13,8 @@ from tests.server.decisions.group.server import OTHER_PROGRAM, Data, Server, gen
 if TYPE_CHECKING:
     from tests.server.decisions.group.model import World
 
+_RESTARTS_MAX = 3
+
 
 class Violation(Exception):
     """An invariant does not hold."""
@@ -95,8 +97,16 @@ def require_recovery(world: "World") -> None:
     """Call this when every fault has ended, and no step is left. Staying down would satisfy the invariants."""
     complete = {member.run_id for member in world.log.members if member.is_complete}
     is_recovered = world.accepted_primary(world.log) is not None and len(complete) == len(world.servers) - 1
-    if not (is_recovered or world.may_need_operator):
+    if not (is_recovered or world.may_need_operator or _has_lost_first_fence(world)):
         raise Violation("the group has not recovered")
+
+
+def _has_lost_first_fence(world: "World") -> bool:
+    """Whether a new cluster has lost its processes before any disk had its data. It looks like one without its
+    volumes."""
+    is_member_running = any(member.run_id == server.run_id for member in world.log.members for server in world.servers)
+    has_fence = any(generation_in(server.data) for server in world.servers)
+    return world.log.generation > 0 and not (has_fence or is_member_running)
 
 
 def require_service(world: "World") -> None:
@@ -113,3 +123,27 @@ def require_service(world: "World") -> None:
     is_holder_back = any(server.address in holders and server.data for server in running)
     if is_holder_back and world.accepted_primary(world.log) is None:
         raise Violation("the group waits for a server that it does not need")
+
+
+def require_service_despite_disk(world: "World") -> None:
+    """Call this when no step is left. If one sick disk is the only fault, writes pass, and do not wait for that disk.
+
+    A server that has exited for its full disk is started again, as its supervisor would do.
+    """
+    sick = [server for server in world.servers if server.is_disk_slow or server.is_disk_full]
+    are_others_up = all(server.is_up for server in world.servers if not server.is_disk_full)
+    is_disturbed = world.late is not None or any(server.is_hidden or server.is_cut_off for server in world.servers)
+    if len(sick) != 1 or len(world.servers) < 3 or not are_others_up or is_disturbed or world.may_need_operator:
+        return
+    if not world.acknowledged:
+        return  # without rounds, the copies cannot be proven equal
+    address = sick[0].address
+    for _ in range(_RESTARTS_MAX):
+        if not (server := world.at(address)).is_up:
+            world = world.with_server(server.restarted(server.data))
+        world = world._replace(is_write_due=True).settled()
+    after = world._replace(is_write_due=True).step()
+    if after.acknowledged == world.acknowledged and not world.may_need_operator:
+        raise Violation(f"the disk of {address} stops all writes")
+    if address in (world.log.state.group.choice.address, *(member.address for member in world.log.members)):
+        raise Violation(f"writes wait for the disk of {address}")

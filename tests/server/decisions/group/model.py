@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from simpul_server.decisions.leader.group.core import choice, disks, first_sets, roles, triggers
+from simpul_server.decisions.leader.group.core import choice, disks, first_sets, roles, slow_disks, triggers
 from simpul_server.decisions.leader.group.core.no_choice import NoChoice
 from simpul_server.decisions.leader.group.core.observation import Observation
 from simpul_server.decisions.replicated.commands import (
@@ -30,6 +30,7 @@ from tests.server.decisions.group.log import Log
 from tests.server.decisions.group.server import Server, generation_in, view_of, writes_in
 
 ADDRESSES = ("a", "b", "c")
+_SLOW_FSYNCS = tuple(slow_disks.Fsync(age_s, 1000) for age_s in range(slow_disks.WINDOW_S))
 
 
 class RoleCommand(NamedTuple):
@@ -72,8 +73,15 @@ class World(NamedTuple):
 
     @property
     def observed(self) -> Observation:
-        views = tuple(view_of(server) for server in self.servers if server.responds)
+        views = tuple(view_of(server, self._is_linked(server)) for server in self.servers if server.responds)
         return Observation(ADDRESSES[: len(self.servers)], views, self.has_used_primary, (), self.is_grace_over)
+
+    @property
+    def fsync_reports(self) -> slow_disks.Reports:
+        measured = (server for server in self.servers if server.responds and server.fsyncs_always)
+        return {
+            server.run_id: slow_disks.FsyncReport(0, _SLOW_FSYNCS if server.is_disk_slow else ()) for server in measured
+        }
 
     def source_of(self, server: Server) -> Server | None:
         """The server that feeds this one: a primary, or a replica that is fed by one."""
@@ -84,6 +92,10 @@ class World(NamedTuple):
             return source
         is_fed = source.is_up and not source.is_cut_off and source.follows not in ("", UNASSIGNED)
         return source if is_fed and self.at(source.follows).is_primary else None
+
+    def _is_linked(self, server: Server) -> bool:
+        source = self.source_of(server)
+        return source is not None and server.replication_id == source.replication_id and not server.needs_full_copy
 
     def replicas_of(self, primary: Server) -> list[Server]:
         following = (server for server in self.servers if self.source_of(server) == primary)
@@ -141,11 +153,9 @@ class World(NamedTuple):
         if len(disks.counted_members(log.state)) < self.minimum:
             return self
         write = f"{primary.replication_id}:{primary.offset}"
-        copies = [replica for replica in self.replicas_of(primary) if replica.data == primary.data]
-        world = self
-        for server in (primary, *copies):
-            world = world.with_server(server._replace(data=(*server.data, write), offset=server.offset + 1))
-        if not {member.address for member in log.members} <= {replica.address for replica in copies}:
+        world = self._with_entry(primary, write, log)
+        needed = (primary.address, *(member.address for member in log.members))
+        if not all(world.at(address).data[-1:] == (write,) for address in needed):
             return world
         members = (self.at(member.address) for member in log.members)
         world = world._with_acknowledged(
@@ -153,6 +163,15 @@ class World(NamedTuple):
         )
         if (serving := world.accepted_primary(world.log)) and serving.address != primary.address:
             raise Violation(f"{primary.address} acknowledged a write after {serving.address} had replaced it")
+        return world
+
+    def _with_entry(self, primary: Server, entry: int | str, log: Log) -> "World":
+        """A replica with a slow disk falls behind, unless writes wait for it."""
+        world = self.with_server(primary.with_entry(entry))
+        members = {member.address for member in log.members}
+        for replica in [] if primary.is_disk_full else self.replicas_of(primary):
+            if replica.data == primary.data and (replica.address in members or not replica.is_disk_slow):
+                world = world.with_server(replica.with_entry(entry))
         return world
 
     def _with_acknowledged(self, write: str, servers: list[Server], *, is_set_current: bool) -> "World":
@@ -182,7 +201,8 @@ class World(NamedTuple):
             contact = triggers.Contact(view_of(chosen) if chosen.responds else None, silent_s=1)
             trigger = triggers.why_lost(contact, observed.views, state, patience_s=1)
             if trigger is None:
-                return None
+                faster = slow_disks.faster_primary(observed, state, self.fsync_reports)
+                return faster and self.proposing(choice.command_for(faster, observed, state))
             if trigger is triggers.Trigger.CHANGED and chosen.is_primary and not self.may_need_operator:
                 raise Violation("the leader gave up a primary that has all its data")
         try:
@@ -198,7 +218,8 @@ class World(NamedTuple):
         return world._replace(may_need_operator=self.may_need_operator or (command.may_miss_writes and is_in_doubt))
 
     def _change_role(self) -> "World | None":
-        for view, follows in roles.next_changes(self.observed.views, self.log.state):
+        paused = [server.address for server in self.servers if server.have_copiesed]
+        for view, follows in roles.next_changes(self.observed.views, self.log.state, paused):
             is_demoted_primary = not follows and not self.log.state.is_promoting
             world = invariants.without_writes_after_backup(self) if is_demoted_primary else self
             return world._replace(in_flight=RoleCommand(view.address, view.run_id, follows))
@@ -210,6 +231,12 @@ class World(NamedTuple):
             if source is not None and not source.has_backlog:
                 return self.with_server(source.with_backlog())
             if source is not None and (copied := server.copy_of(source)) != server:
+                if server.is_disk_full and not server.can_continue(source):
+                    if server.have_copiesed:
+                        continue
+                    return self.with_server(server._replace(have_copiesed=True))
+                if server.is_disk_full and copied.data != server.data:
+                    return self.with_server(server.exited_for_disk())
                 is_member = any(member.run_id == server.run_id for member in disks.counted_members(self.log.state))
                 is_same_stream = all(source.replication_id == in_sync.replication_id for in_sync in self.log.in_sync)
                 is_unnoticed = server.is_copy_unnoticed or (is_member and is_same_stream)
@@ -220,7 +247,8 @@ class World(NamedTuple):
         return None
 
     def _end_rewrite(self) -> "World | None":
-        unsaved = (server for server in self.servers if server != server.saved() and not server.has_failed_to_load)
+        writable = (server for server in self.servers if not (server.has_failed_to_load or server.is_disk_full))
+        unsaved = (server for server in writable if server != server.saved())
         return next((self.with_server(server.saved()) for server in unsaved), None)
 
     def _settle_generation(self) -> "World | None":
@@ -253,7 +281,8 @@ class World(NamedTuple):
             return None
         if not self.has_data_on_disk(primary):
             return None
-        replicas = tuple(map(_member, filter(self.has_data_on_disk, self.replicas_of(primary))))
+        members = [_member(server) for server in self.replicas_of(primary) if self.has_data_on_disk(server)]
+        replicas = tuple(slow_disks.without_slow_replicas(members, self.minimum, state, self.fsync_reports))
         sets = first_sets.first_sets([InSync(primary.run_id, primary.replication_id, replicas, self.minimum)], state)
         if sets is None:
             return None
@@ -269,12 +298,7 @@ class World(NamedTuple):
         primary = self.accepted_primary(self.log)
         if primary is None or not primary.responds or generation_in(primary.data) >= self.log.generation:
             return None
-        world = self
-        for server in (primary, *(replica for replica in self.replicas_of(primary) if replica.data == primary.data)):
-            world = world.with_server(
-                server._replace(data=(*server.data, self.log.generation), offset=server.offset + 1)
-            )
-        return world._replace(is_write_due=True)
+        return self._with_entry(primary, self.log.generation, self.log)._replace(is_write_due=True)
 
     def _keep_in_sync(self) -> "World | None":
         """A replica that has caught up and saved its copy joins, and is then complete. One that lags leaves."""
@@ -289,6 +313,7 @@ class World(NamedTuple):
                 replicas.append(counted[server.address])
             elif server.data == primary.data and self.has_data_on_disk(server) and not server.is_copy_unnoticed:
                 replicas.append(msgspec.structs.replace(_member(server), is_complete=server.run_id in complete_soon))
+        replicas = slow_disks.without_slow_replicas(replicas, self.minimum, self.log.state, self.fsync_reports)
         staying = []
         if len(replicas) < self.minimum:
             staying = [member for member in self.log.members if all(member.address != r.address for r in replicas)]

@@ -46,6 +46,13 @@ class Server(NamedTuple):
     is_copy_unnoticed: bool = False
     """Whether it got that copy by itself as a member of the set, and the leader has not probed it since."""
     fsyncs_always: bool = False
+    is_disk_slow: bool = False
+    is_disk_full: bool = False
+    """It then exits at its next write, and stores no full copy."""
+    have_copiesed: bool = False
+    """Whether the leader has noticed that. Its pause then lasts until the disk has space."""
+    exits_for_disk: int = 0
+    """How often it has exited since its disk is full."""
 
     @property
     def on_disk(self) -> Data:
@@ -57,6 +64,18 @@ class Server(NamedTuple):
 
     def saved(self) -> "Server":
         return self._replace(old_file=None, is_copy_unnoticed=False)
+
+    def stopped(self) -> "Server":
+        return self.saved()._replace(data=self.on_disk, is_up=False, is_hidden=False, is_cut_off=False)
+
+    def exited_for_disk(self) -> "Server":
+        return self.stopped()._replace(exits_for_disk=self.exits_for_disk + 1)
+
+    def with_entry(self, entry: int | str) -> "Server":
+        """The effect of a write or a fence."""
+        if self.is_disk_full:
+            return self.exited_for_disk()
+        return self._replace(data=(*self.data, entry), offset=self.offset + 1)
 
     @property
     def run_id(self) -> str:
@@ -72,7 +91,7 @@ class Server(NamedTuple):
 
     def restarted(self, data: Data) -> "Server":
         """Without the ids and the offset of its stream, which an append-only file does not keep."""
-        loaded = self.saved()._replace(data=data, needs_full_copy=False)
+        loaded = self.saved()._replace(data=data, needs_full_copy=False, have_copiesed=False)
         started = loaded._replace(follows=UNASSIGNED, starts=self.starts + 1, promotions=0, is_up=True)
         return started._replace(
             replication_id=started.run_id, earlier_replication_id="", offset=0, has_backlog=False, is_cut_off=False
@@ -117,7 +136,7 @@ class Server(NamedTuple):
 
 
 @lru_cache(maxsize=1 << 16)
-def view_of(server: Server) -> ServerView:
+def view_of(server: Server, is_linked: bool = False) -> ServerView:
     generation = generation_in(server.data)
     return ServerView(
         server.address,
@@ -130,6 +149,7 @@ def view_of(server: Server) -> ServerView:
         cluster_id=CLUSTER if generation else "",
         progress=Progress(generation, len(writes_in(server.data)) if generation else 0),
         owner=server.owner,
+        is_linked=is_linked,
         is_backup=server.is_backup and bool(server.follows),
         persistence=Persistence(is_rewriting=server.old_file is not None),
         fsyncs_always=server.fsyncs_always,

@@ -9,10 +9,19 @@ from tests.server.decisions.group.faults import STARTS, faults
 from tests.server.decisions.group.histories import explore, walk
 from tests.server.decisions.group.invariants import Violation
 
+LARGE_STARTS = ("empty servers with appendfsync always", "a slow replica", "a full disk")
+"""A disk can be repaired at any step, which multiplies the worlds. CI tries these starts in random histories only."""
+SICK_DISK = "gets (slow|full)"
 
-@pytest.mark.parametrize("start", STARTS)
+
+@pytest.mark.parametrize("start", [start for start in STARTS if start not in LARGE_STARTS])
 def test_group_keeps_its_invariants_after_any_one_fault(start):
-    assert explore(STARTS[start](), 1) > 1
+    assert explore(STARTS[start](), 1, f"^(?!.*{SICK_DISK})") > 1
+
+
+@pytest.mark.parametrize("start", ["appendfsync always", "two servers", "minimum 0"])
+def test_group_keeps_its_invariants_with_any_one_slow_or_full_disk(start):
+    assert explore(STARTS[start](), 1, SICK_DISK) > 1
 
 
 @pytest.mark.slow
@@ -40,6 +49,24 @@ def test_enumeration_finds_a_loss_if_a_rule_of_groups_is_broken(name, monkeypatc
     rule.apply(monkeypatch)
     with pytest.raises(Violation, match=r"acknowledged|overwritten"):
         explore(start, rule.faults, rule.kinds)
+
+
+@pytest.mark.parametrize(
+    ("rule", "replacement", "fault", "kinds"),
+    [
+        ("best_copy._has_promotion_failed", lambda *_: False, "a gets full", "power fails"),
+        ("slow_disks.faster_primary", lambda *_: None, "b gets slow", ""),
+        ("slow_disks.without_slow_replicas", lambda replicas, *_: list(replicas), "c gets slow", ""),
+    ],
+    ids=["a failed promotion is repeated", "a slow primary stays", "a slow replica stays"],
+)
+def test_enumeration_finds_a_disk_that_holds_up_writes(rule, replacement, fault, kinds, monkeypatch):
+    start = dict(faults(STARTS["appendfsync always"]()))[f"the disk of {fault}"]()
+    fault_count = 1 if kinds else 0
+    explore(start, fault_count, kinds)
+    monkeypatch.setattr(f"simpul_server.decisions.leader.group.core.{rule}", replacement)
+    with pytest.raises(Violation, match="the disk of"):
+        explore(start, fault_count, kinds)
 
 
 def test_volume_that_returns_after_a_choice_with_an_old_log_is_not_overwritten():

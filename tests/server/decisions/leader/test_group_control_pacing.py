@@ -32,7 +32,7 @@ async def test_lost_connection_causes_no_busy_loop_while_passes_wait_for_reports
     watch.observed.views = ()
     member.runner = Mock(soft_state=SimpleNamespace(term=1), changed=asyncio.Event().wait)
     member.runner.leads.side_effect = [True] * CHECKS + [False]
-    group_control = GroupControl(member, Mock(), Mock(), failover_s=3)
+    group_control = GroupControl(member, Mock(), Mock(), Mock(), failover_s=3)
     group_control.peers = Mock(have_most_reported=lambda: False)
     loop = asyncio.get_running_loop()
     began_s = loop.time()

@@ -55,10 +55,10 @@ async def test_old_primary_is_demoted_when_writes_end_or_the_time_is_up(
 ) -> None:
     monkeypatch.setattr(roles, "chosen_view", lambda views, _: views[1])
     monkeypatch.setattr(
-        roles, "next_changes", lambda views, _: [RoleChange(view, UNASSIGNED) for view in views if view.is_primary]
+        roles, "next_changes", lambda views, *_: [RoleChange(view, UNASSIGNED) for view in views if view.is_primary]
     )
-    member, peers = Mock(machine=Mock(state=Mock(adopted={}))), Mock(is_disputed=lambda _: False)
-    failover = Failover(member, Mock(), peers, failover_s=3, is_in_term=lambda: True)
+    member, peers = Mock(machine=Mock(state=Mock(adopted={}, in_sync=()))), Mock(is_disputed=lambda _: False)
+    failover = Failover(member, Mock(), peers, Mock(), failover_s=3, is_in_term=lambda: True)
     failover.watch = primary = WrittenPrimary(writes_s)
 
     await failover.assign_roles()

@@ -39,7 +39,7 @@ async def test_order_after_an_election_waits_for_a_distant_server_but_not_for_a_
     group, member = Mock(addresses=tuple(CONNECTS_IN_S), url=Mock(seeds=tuple(CONNECTS_IN_S))), Mock()
     group.link.connects = 0
     member.machine.state.outcomes = {}
-    group_control = GroupControl(member, group, Mock(), failover_s=3)
+    group_control = GroupControl(member, group, Mock(), Mock(), failover_s=3)
     group_control.peers = Mock(voter_of_other_group=lambda: None)
     group_control._failover = failover = AsyncMock(watch=Watch(group, "cluster", AsyncMock()))
     began_s = asyncio.get_running_loop().time()

@@ -60,7 +60,7 @@ class Leader:
         member.decisions.propose = self._propose
         group = Mock(addresses=SERVERS, url=Mock(seeds=SERVERS), link=Mock(connects=1))
         peers = Mock(voters=3, voter_of_other_group=lambda: None, survey=self._survey, hand_over=self._hand_over)
-        self.failover = Failover(member, group, peers, failover_s=FAILOVER_S, is_in_term=lambda: True)
+        self.failover = Failover(member, group, peers, Mock(reports={}), failover_s=FAILOVER_S, is_in_term=lambda: True)
 
     def _connection(self, _: object, address: str, *__: object) -> Mock:
         async def view() -> ServerView:

@@ -4,7 +4,7 @@ from math import inf
 
 import msgspec
 
-from simpul_server.decisions.leader.group.core.disks import counted_members, has_data_on_disk
+from simpul_server.decisions.leader.group.core.disks import counted_members, has_data_on_disk, lacks_file
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.decisions.replicated.commands import InSync
 from simpul_server.decisions.replicated.standing import Standing
@@ -14,7 +14,7 @@ from simpul_server.keys import Partition
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.incarnation import fields_of
 from simpul_server.store.connection.link import Link
-from simpul_server.store.durability.persistence import persistence_of
+from simpul_server.store.durability.persistence import Persistence, persistence_of
 from simpul_server.store.durability.replica_probe import PENDING, Probe, Problem, ReplicaProber
 from simpul_server.store.durability.replication import Replication
 from simpul_server.store.fence_format import generation_of
@@ -34,6 +34,8 @@ class DiskWatch:
         self._partition = partition
         self._full_copies: int | None = None
         """How many the primary had begun at the last pass."""
+        self._persistence = Persistence()
+        """That of the primary, in this pass."""
         self._has_copy_begun = False
         """Whether that number has changed in this pass."""
         self._copied: dict[str, int] = {}
@@ -48,7 +50,7 @@ class DiskWatch:
     async def require_primary_on_disk(self, state: State) -> None:
         if not state.is_promoting:
             return
-        info = await self._info("default")
+        (info,) = await self._info("default")
         persistence, replication_ids = persistence_of(info), (info["master_replid"], info["master_replid2"])
         if not has_data_on_disk(info["run_id"], replication_ids, persistence, state):
             raise Refused(StoreDiskFailed() if persistence.has_rewrite_failed else StoreLoading())
@@ -56,7 +58,8 @@ class DiskWatch:
     async def begin_pass(self, replication: Replication, state: State) -> None:
         """A member can lose its link and get a small full copy between two passes. The primary counts only how many it
         has begun, so every replica is then probed again. The first pass takes the earlier count from the log."""
-        full_copies = int((await self._info("stats")).get("sync_full", 0))
+        stats, persistence = await self._info("stats", "persistence")
+        full_copies, self._persistence = int(stats.get("sync_full", 0)), persistence_of(persistence)
         earlier = _logged_full_copies(state) if self._full_copies is None else self._full_copies
         self._has_copy_begun = earlier not in (None, full_copies)
         if self._has_copy_begun:
@@ -78,6 +81,8 @@ class DiskWatch:
         return is_on_disk
 
     def _is_proven(self, address: str, probe: Probe, state: State) -> bool:
+        if lacks_file(probe.persistence, self._persistence):
+            return False
         has_new_backlog = probe.backlog_start > self._suspects.get(address, inf) + 1
         if has_new_backlog and not probe.persistence.is_current:
             return False
@@ -113,11 +118,12 @@ class DiskWatch:
             member.address in self._suspects or member.standing is Standing.JOINING for member in in_sync.replicas
         )
 
-    async def _info(self, section: str) -> dict[str, str]:
-        reply = await self._link.execute("INFO", section)
-        if not isinstance(reply, bytes):
-            raise StoreUnavailable(address=self._link.address, reason=f"it refuses INFO ({reply})")
-        return fields_of(reply)
+    async def _info(self, *sections: str) -> list[dict[str, str]]:
+        replies = await self._link.execute_all([("INFO", section) for section in sections])
+        for reply in replies:
+            if not isinstance(reply, bytes):
+                raise StoreUnavailable(address=self._link.address, reason=f"it refuses INFO ({reply})")
+        return [fields_of(reply) for reply in replies]
 
     async def _note_fence(self, state: State) -> None:
         if self._fenced_generation != state.generation:

@@ -32,7 +32,7 @@ from simpul_server.decisions.leader.group.core.observation import (
 from simpul_server.decisions.replicated.commands import Choice, ChoosePrimary
 from simpul_server.decisions.replicated.rules.generations import SKIPPED_TO_MAX
 from simpul_server.decisions.replicated.state import State
-from simpul_server.store.topology.group_view import ServerView
+from simpul_server.store.topology.group_view import Progress, ServerView
 
 _SKIPPED_GENERATIONS = 100
 """The log and the other volumes may all be from a backup, and an absent server may have later generations. Unless the
@@ -55,9 +55,8 @@ def best_server(observed: Observation, state: State) -> ServerView:
         raise NoChoice(
             f"the server that an operator chose was lost before it could serve. Bring it back. {ACCEPT_LOSS_ADVICE}"
         )
-    are_all_empty = not (absent_of(observed, observed.addresses) or with_own_data(observed.views, state))
-    if are_all_empty and not saved_generation(state):
-        return first_primary(observed, state, least_generation=0)  # no disk has got the very first fence
+    if _has_never_had_data(observed, state):
+        return first_primary(observed, state, least_generation=0)
     view = best_eligible(observed, state) or best_copy(observed, state)
     require_no_other_owner([view], state)
     if len({other.run_id for other in observed.views}) <= minimum_of(state):
@@ -65,6 +64,20 @@ def best_server(observed: Observation, state: State) -> ServerView:
         absent = comma_separated(absent_of(observed, observed.addresses))
         raise NoChoice(f"{view.address} would have too few replicas to accept writes. Bring back one of {absent}")
     return view
+
+
+def _has_never_had_data(observed: Observation, state: State) -> bool:
+    """Whether the primary was lost before it had written the very first fence.
+
+    Empty servers do not prove that, because they may all have started without their volumes. A member of the in-sync
+    set that has kept running does, and so does an earlier choice that it has led to.
+    """
+    assert state.group is not None  # noqa: S101 - otherwise it is the first start
+    if saved_generation(state) or absent_of(observed, observed.addresses) or with_own_data(observed.views, state):
+        return False
+    members = {member.run_id for in_sync in state.in_sync for member in in_sync.replicas}
+    has_witness = any(view.run_id in members and view.persistence.is_current for view in observed.views)
+    return has_witness or (state.is_promoting and state.group.choice.progress == Progress())
 
 
 def command_for(view: ServerView, observed: Observation, state: State, *, accepts_loss: bool = False) -> ChoosePrimary:

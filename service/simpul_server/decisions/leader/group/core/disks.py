@@ -23,6 +23,12 @@ def has_data_on_disk(run_id: str, replication_ids: Collection[str], persistence:
     return run_id in proven and all(stream in replication_ids for stream in streams)
 
 
+def lacks_file(replica: Persistence, primary: Persistence) -> bool:
+    """Whether only the primary has an append-only file. A failover to this replica would leave writes in memory only,
+    so it may not be a member of the set."""
+    return primary.has_file and not replica.has_file
+
+
 def counted_members(state: State) -> list[Replica]:
     """The members of the in-sync set whose confirmations make nodes acknowledge a write."""
     return [member for in_sync in state.in_sync if not in_sync.is_below_minimum for member in in_sync.replicas]

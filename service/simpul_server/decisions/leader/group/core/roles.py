@@ -9,7 +9,7 @@
 Each step follows from the log and the servers alone, so any leader can continue the work.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
 from simpul_server.decisions.leader.group.core.disks import counted_members
@@ -36,8 +36,9 @@ class RoleChange(NamedTuple):
     """The address that it is to replicate; empty for a promotion."""
 
 
-def next_changes(views: Collection[ServerView], state: State) -> list[RoleChange]:
+def next_changes(views: Collection[ServerView], state: State, paused: Collection[str] = ()) -> list[RoleChange]:
     """The changes of the first unfinished step. `views` are of the servers that respond, and are not loading.
+    `paused` has the addresses of the replicas that must not ask for a full copy now.
 
     The role of the chosen server shows how far the work has come, so steps 2 to 4 are tested in reverse.
     """
@@ -53,12 +54,22 @@ def next_changes(views: Collection[ServerView], state: State) -> list[RoleChange
     if still_assigned and (not is_detached or _may_be_overtaken(chosen, state)):  # step 1
         return [RoleChange(view, UNASSIGNED) for view in still_assigned]
     if chosen.is_primary:  # step 4
-        not_following = (view for view in others if view.follows != chosen.address)
-        usable = (view for view in not_following if not why_unused(view, chosen, state))
-        return [RoleChange(view, chosen.address) for view in usable if not _is_still_counted(view, chosen, state)]
+        return list(_changes_of_replicas(others, chosen, state, paused))
     if chosen.is_unassigned:  # step 3
         return [RoleChange(chosen, "")]
     return [RoleChange(chosen, UNASSIGNED)]  # step 2
+
+
+def _changes_of_replicas(
+    replicas: Collection[ServerView], primary: ServerView, state: State, paused: Collection[str]
+) -> Iterator[RoleChange]:
+    for view in replicas:
+        is_following = view.follows == primary.address
+        if view.address in paused:
+            if is_following and not view.is_linked:
+                yield RoleChange(view, UNASSIGNED)
+        elif not (is_following or why_unused(view, primary, state) or _is_still_counted(view, primary, state)):
+            yield RoleChange(view, primary.address)
 
 
 def _is_still_counted(view: ServerView, primary: ServerView, state: State) -> bool:
