@@ -35,5 +35,21 @@ def test_replication_group_needs_no_operator_after_a_power_cut(name: str, tmp_pa
 
 @pytest.mark.release
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    "name",
+    [
+        "group_disk_of_primary_is_slow",
+        "group_disk_of_replica_is_slow",
+        "group_primary_dies_beside_slow_replica",
+        "group_copies_on_full_disk",
+        "group_restart_with_full_disk",
+    ],
+)
+def test_replication_group_serves_with_one_sick_disk(name: str, tmp_path: Path) -> None:
+    passes(name, tmp_path)
+
+
+@pytest.mark.release
+@pytest.mark.slow
 def test_simpul_up_loses_nothing_in_power_cuts(tmp_path: Path) -> None:
     assert not power_cuts.run(power_cuts.CUTS[:2], tmp_path, users=0, seed=0)

@@ -1,5 +1,5 @@
 # Simulators, models, mutants, fuzzing, and real clusters under faults.
-.PHONY: simulate-raft simulate mutants model job-programs fuzz chaos second-faults
+.PHONY: simulate-raft simulate mutants model job-programs fuzz chaos second-faults sick-disks
 
 ##@ Generated tests and fault injection
 
@@ -32,3 +32,6 @@ chaos: $(VENV)/.test redis js  ## Real clusters under faults, SEEDS=60 runs; ARG
 
 second-faults: $(VENV)/.test redis js  ## All named scenarios of a second fault during a failover; needs HAProxy and Linux namespaces
 	@$(BIN)/python -m tests.chaos.second_faults --seeds 0 $(ARGS)
+
+sick-disks: $(VENV)/.test redis  ## `simpul up --replicas 2` under locust, while each disk in turn is slow, full and healthy; needs Linux
+	@$(BIN)/python -m tests.chaos.sick_disks $(ARGS)

@@ -1,4 +1,4 @@
-"""Slow disks, stalled disks and power cuts in a replication group with `appendfsync always`.
+"""Slow, stalled and full disks, and power cuts, in a replication group with `appendfsync always`.
 
 A *host* is a server and the node of the same number. Their disks stall together, and lose their power together.
 No nemesis gives an operator's order, and only the one with `everysec` excuses a lost write.
@@ -14,7 +14,16 @@ from simpul import Simpul
 
 from tests.chaos.group_servers import FaultyDiskMember
 from tests.chaos.nemeses.group import FAILOVER_S, group_nemesis
-from tests.chaos.nemeses.group_steps import in_sync, no_failover, restart, slow_down_copies, wait_for_writes
+from tests.chaos.nemeses.group_steps import (
+    in_sync,
+    no_failover,
+    restart,
+    slow_down_copies,
+    wait_for_detail,
+    wait_for_successor,
+    wait_for_writes,
+    working_node,
+)
 from tests.chaos.nemeses.registry import FAULT_S, GROUP_FAMILY, nemesis
 from tests.chaos.second_faults.workload import is_lost
 from tests.chaos.world import Setup, World
@@ -25,6 +34,9 @@ DISKS = Setup(servers="group", fsync="always", fsync_ms=0.2)
 DEFAULT_TIMEOUTS = replace(DISKS, has_default_timeouts=True)
 SLOW_FSYNC_MS = 60
 SLOW_S = 8.0
+SICK_FSYNC_MS = 400
+"""So slow that the leader takes the server out of the path of writes."""
+_LEFT_OUT = "stays out of the in-sync set"
 STALL_S = 2.0
 STALLS = 3
 BETWEEN_STALLS_S = (1.0, 2.0)
@@ -98,6 +110,84 @@ def _only_delays(world: World, stalled: Sequence[FaultyDiskMember] = ()) -> Iter
     stalled_ports = [server.address.rpartition(":")[2] for server in stalled]
     removals = [line for line in removals if not any(f":{port} " in line for port in stalled_ports)]
     assert not removals, f"a needless removal: {removals}"
+
+
+# One sick disk
+
+
+@group_nemesis(DEFAULT_TIMEOUTS)
+def group_disk_of_primary_is_slow(world: World, _: random.Random) -> None:
+    primary = world.primary
+    with _lock_kept(world):
+        primary.disk.slow_down(SICK_FSYNC_MS)
+        wait_for_successor(world, primary)
+        wait_for_detail(world, primary, _LEFT_OUT)
+    _heal_and_restart(primary)
+
+
+@group_nemesis(DEFAULT_TIMEOUTS)
+def group_disk_of_replica_is_slow(world: World, rng: random.Random) -> None:
+    replica = rng.choice(in_sync(world)[1:])
+    with no_failover(world), _lock_kept(world):
+        replica.disk.slow_down(SICK_FSYNC_MS)
+        wait_for_detail(world, replica, _LEFT_OUT)
+        _heal_and_restart(replica)
+
+
+@group_nemesis(DEFAULT_TIMEOUTS)
+def group_primary_dies_beside_slow_replica(world: World, rng: random.Random) -> None:
+    """The minimum then needs the replica that was left out."""
+    primary, *replicas = in_sync(world)
+    slow = rng.choice(replicas)
+    slow.disk.slow_down(SICK_FSYNC_MS)
+    wait_for_detail(world, slow, _LEFT_OUT)
+    primary.kill()
+    assert wait_for_successor(world, primary) is not slow
+    primary.start()
+    _heal_and_restart(slow)
+
+
+@group_nemesis(DISKS)
+def group_copies_on_full_disk(world: World, rng: random.Random) -> None:
+    replica = rng.choice(in_sync(world)[1:])
+    with no_failover(world):
+        replica.disk.fill()
+        restart(replica)
+        wait_for_detail(world, replica, "its full copies fail")
+        replica.disk.heal()
+
+
+@group_nemesis(DISKS, failovers=3, has_survivor=False)
+def group_restart_with_full_disk(world: World, rng: random.Random) -> None:
+    """A server that exits for its full disk is started again, as its supervisor would do."""
+    full = rng.choice(in_sync(world))
+    cut_power(*world.group.servers)
+    full.disk.fill()
+    for server in world.group.servers:
+        server.start(wait=False)
+
+    def accepts_writes() -> bool:
+        if full.process.poll() is not None:
+            full.start(wait=False)
+        return working_node(world).post("/cache/put", {"key": "works", "value": 1}).status == 200
+
+    wait_until(accepts_writes, "a write")
+    _heal_and_restart(full)
+
+
+def _heal_and_restart(server: FaultyDiskMember) -> None:
+    """A new process has no slow fsyncs on record, so the run need not wait a minute for its return."""
+    server.disk.heal()
+    restart(server)
+
+
+@contextmanager
+def _lock_kept(world: World) -> Iterator[None]:
+    """Fails if a lock with the default lease is lost."""
+    with closing(Simpul([node.url for node in world.nodes])) as client:
+        hold = client.lock("held throughout").acquire()
+        yield
+        assert not is_lost(hold), "a lock was lost"
 
 
 # Power cuts

@@ -65,6 +65,18 @@ def wait_for_successor(world: World, old: FaultyMember) -> FaultyMember:
     return world.group.at(address)
 
 
+def wait_for_detail(world: World, server: FaultyMember, text: str) -> None:
+    """Waits until the status has this text in the row of the server."""
+    node = working_node(world)
+
+    def is_shown() -> bool:
+        rows = _PolledNode(node).get("/cluster").json["redis_group"]
+        return any(row["address"] == server.address and text in row["detail"] for row in rows)
+
+    with _status_on_failure(node):
+        wait_until(is_shown, f"the status to say {text!r} of {server.address}")
+
+
 @contextmanager
 def _status_on_failure(node: NodeProcess) -> Iterator[None]:
     try:
