@@ -66,6 +66,7 @@ MUTATIONS: dict[str, Once] = {
     "queue.rerun": lambda run, rid: run.call("queue.rerun", "topic", id="m1", name="s", request_id=rid),
     "queue.batch": lambda run, rid: batch(run, "new", request_id=rid),
     "queue.kick": lambda run, rid: run.kick("delayed", request_id=rid),
+    "queue.force_redrive": lambda run, rid: run.call("queue.force_redrive", "topic", max=1, items=[], request_id=rid),
     "queue.purge": lambda run, rid: run.purge("ready", request_id=rid),
     "queue.withdraw": lambda run, rid: run.call("queue.withdraw", "topic", consumer_id=f"{SESSION}:1", request_id=rid),
     "queue.schedule": lambda run, rid: run.schedule(5_000, "new", request_id=rid),

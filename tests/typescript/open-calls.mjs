@@ -196,8 +196,8 @@ test("two branches that receive from one queue are not taken for a race", async 
   assert.deepEqual(await job.result(), [1, 2, 3, 4]);
 });
 
-test("the loser of a race may be awaited later, and the worker warns of unread signals", async (t) => {
-  const { job, log, stopsAt } = await durable(t, async ({ receive, sleep, waitFor }) => {
+test("the loser of a race may be awaited later, and unread signals become a dead letter", async (t) => {
+  const { job, tasks, stopsAt } = await durable(t, async ({ receive, sleep, waitFor }) => {
     const first = receive("item");
     await Promise.race([first, sleep("deadline", 1)]);
     await first;
@@ -211,13 +211,13 @@ test("the loser of a race may be awaited later, and the worker warns of unread s
   await stopsAt("end");
   await job.signal("end");
   assert.equal(await job.result(), "rice");
-  assert.match(log.warnings.join(), /without receiving 1 of its signals "item"/);
+  assert.equal((await tasks.topic.counts()).dead, 1);
 });
 
-test("a job that waits for one numbered signal itself gets no warning of unread signals", async (t) => {
-  const { job, log, stopsAt } = await durable(t, ({ waitFor }) => waitFor("paid #2"));
+test("a job that waits for one numbered signal itself leaves no dead letter", async (t) => {
+  const { job, tasks, stopsAt } = await durable(t, ({ waitFor }) => waitFor("paid #2"));
   await stopsAt("paid #2");
   for (const name of ["paid #1", "paid #2"]) await job.signal(name);
   await job.result();
-  assert.doesNotMatch(log.warnings.join(), /without receiving/);
+  assert.equal((await tasks.topic.counts()).dead, 0);
 });

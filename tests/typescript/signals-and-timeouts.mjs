@@ -8,13 +8,13 @@ import { block, durable, gate, HANG_MS, internals, NEVER, shorten, until } from 
 
 const HOUR_MS = 3_600_000;
 
-test("a checkout that overtakes items of the last run gets a warning", async (t) => {
+test("a checkout that overtakes items of the last run leaves them in a dead letter", async (t) => {
   const add = async (item) => {
     for (const late of ["rice", "salt"]) await job.send("item", late);
     await job.signal("checkout");
     return item;
   };
-  const { job, log } = await durable(t, async ({ receive, step, waitFor }) => {
+  const { job, tasks } = await durable(t, async ({ receive, step, waitFor }) => {
     const checkout = waitFor("checkout");
     const items = [];
     for (;;) {
@@ -25,7 +25,9 @@ test("a checkout that overtakes items of the last run gets a warning", async (t)
   });
   await job.send("item", "tea");
   assert.deepEqual(await job.result(), ["tea"]);
-  assert.match(log.warnings.join(), /without receiving 2 of its signals "item"/);
+  const [letter] = await tasks.topic.peek("dead");
+  assert.equal(letter.reason, "unread_signals");
+  assert.deepEqual((await job.status()).history.map(({ name }) => name).sort(), ["checkout", "item #1", "item #2", "item #3"]);
 });
 
 test("the longest name of a signal can be sent and received, under the name that Python derives", async (t) => {

@@ -9,6 +9,7 @@ import msgspec
 from simpul.api_types import Purged, PurgeRequest
 from simpul.common.exceptions.misfit_errors import as_misfit
 from simpul.error import SimpulError
+from simpul.queue.by_key import messages_of_key
 from simpul.queue.hints import Hints
 from simpul.queue.id_parts import add_progress, parts_of
 from simpul.queue.message import Source
@@ -27,14 +28,18 @@ class Purge:
         self.inflight: list[str] = []
         """Those of the ids that stay because they are in flight."""
 
-    def run(self, state: RestingState | None, ids: Sequence[str] | None, group: str | None) -> Flow[int]:
-        """Returns how many messages were removed. A `state` narrows `ids`. With no selector, it removes ready ones."""
+    def run(
+        self, state: RestingState | None, ids: Sequence[str] | None, group: str | None, key: str | None = None
+    ) -> Flow[int]:
+        """Returns how many were removed. A `state` narrows `ids` or `key`. With no selector, it removes ready ones."""
         if state is not None:
             check_state(state, RestingState)
         if group is not None and state not in (None, "dead"):
             raise as_misfit(TypeError(f"purge: a group has only dead letters, so leave out the state {state!r}"))
-        if ids is not None and group is not None:
-            raise TypeError("purge: give ids or a group")
+        if sum(selector is not None for selector in (ids, group, key)) > 1:
+            raise TypeError("purge: give ids or a group or a key")
+        if key is not None:
+            ids = yield from self._ids_of(key, state)
         try:
             if group is not None:
                 yield from self._remove(None, None, group)
@@ -47,6 +52,11 @@ class Purge:
             add_progress(error, "purged", self._purged)
             raise
         return self._purged
+
+    def _ids_of(self, key: str, state: RestingState | None) -> Flow[list[str]]:
+        """Waiting messages go first, because removing the one that holds the key would start the next."""
+        messages = yield from messages_of_key(self._source, key, state, self._hints)
+        return [found.message.id for found in sorted(messages, key=lambda found: found.state != "waiting")]
 
     def _remove(self, state: RestingState | None, ids: list[str] | None, group: str | None) -> Flow[None]:
         request = PurgeRequest(

@@ -1,4 +1,4 @@
-"""Runs durable jobs again from one of their steps."""
+"""Runs jobs again, from one of their steps or from the beginning."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class RerunJob(NamedTuple):
     reason: str | None
     """None if it runs again. Otherwise why it is skipped: `unknown`, `step_missing`, `step_newer`, `has_signals`,
     `running`, `cancelled`, `expired`, `moved`, `finished_child`, `journal_dropped`, `continued_after_failure`,
-    `has_cleanups` or `in_saga`."""
+    `has_cleanups` or `in_saga`; without a step also `unfinished` or `dead`."""
     detail: str | None
     """The reason and what to do, for people."""
     step_count: int
@@ -49,7 +49,7 @@ def rerunning(
     source: Source,
     ids: Iterable[str],
     *,
-    step: str,
+    step: str | None,
     keep_signals: Iterable[str],
     drop_signals: Iterable[str],
     stored_before: datetime | float | None,
@@ -101,7 +101,7 @@ def needing_attention(jobs: list[RerunJob]) -> list[RerunJob]:
     """The skipped jobs that may still have the old result. If no job has the step, its name may be wrong."""
     if all(job.reason == "step_missing" for job in jobs):
         return jobs
-    return [job for job in jobs if job.reason not in (None, "step_missing", "step_newer")]
+    return [job for job in jobs if job.reason not in (None, "step_missing", "step_newer", "unfinished")]
 
 
 def _send(request: RerunRequest) -> Flow[Rerun]:

@@ -9,12 +9,14 @@
 --   only_cleanups?: 1 = examine up to 1000 messages, and show only the cleanups among them
 -- Replies:
 --   OK more member:bytes place:text now_ms? messages[id:text score:text record:bytes expires_at:digits delivered:bytes
---     reason:text has_turn follows_batch job:bytes result:bytes progress:bytes traceback:text journal?:bytes wind_down?:bytes]:
+--     reason:text has_turn follows_batch job:bytes result:bytes progress:bytes traceback:text journal?:bytes wind_down?:bytes
+--     key_position? is_overtaken?]:
 --     more = 1 if another page follows, for which member and place are the arguments.
 --     score is the message's score or position in the part.
 --     has_turn = 1 if the message has a reason field, as when it is claimed or held back by a rate limit.
 --     follows_batch = 1 if it waits for a batch to end.
 --     wind_down is the message's own, or its job's if the message is that job's first waiting cleanup.
+--     key_position is a dead letter's position in its ordering key, or 0. is_overtaken = 1 if a later message of that key is done.
 --     The other values may be empty, and are described in queue/lib/storage/record
 -- Complexity: O(n log m) with n messages in a page, at most 100, and m messages of the queue; O(m / 100) to find a position in
 --   the list. Reads up to 1 MiB and one more message
@@ -31,6 +33,7 @@ local Clock = require("lib.clock")
 local Chain = require("queue.lib.jobs.chain")
 local Job = require("queue.lib.jobs.job")
 local Journal = require("queue.lib.steps.journal")
+local DeadOrder = require("queue.lib.storage.dead_order")
 local JobRecord = require("queue.lib.storage.job_record")
 local Record = require("queue.lib.storage.record")
 local Scores = require("queue.lib.storage.scores")
@@ -164,6 +167,10 @@ local function read_row(member, score)
   if KEYS.shared then
     record = record .. (redis.call("HGET", KEYS.shared, id) or SharedPayloads.missing)
   end
+  local position, key
+  if part == "dead" then
+    position, key = DeadOrder.position_of({ messages = KEYS.messages }, id)
+  end
   local row = {
     id,
     part == "finished" and string.format("%.0f", score - Scores.finished_band) or score,
@@ -179,6 +186,8 @@ local function read_row(member, score)
     traceback or "",
     journal,
     wind_down,
+    position or 0,
+    position and DeadOrder.has_later_done({ messages = KEYS.messages }, key, position) and 1 or 0,
   }
   return row, #record + #(result or "") + #(progress or "") + #(traceback or "") + #journal + #wind_down
 end

@@ -19,6 +19,7 @@ local Ending = require("queue.lib.delivery.ending")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Redrive = require("queue.lib.jobs.redrive")
 local Journal = require("queue.lib.steps.journal")
+local DeadOrder = require("queue.lib.storage.dead_order")
 local Due = require("queue.lib.storage.due")
 local JobRecord = require("queue.lib.storage.job_record")
 local Message = require("queue.lib.storage.message")
@@ -58,6 +59,9 @@ for at = math.min(#ARGV, FIRST.id + 99), FIRST.id, -1 do -- at most 100, as in q
   if reason and Record.claimed_until(reason) == tonumber(ARGV.claimed_until) then
     if ARGV.has_moved == "1" and ARGV.restarted == "1" and queue.config.has_jobs then
       supersede_run(id)
+    end
+    if ARGV.has_moved == "1" and queue.config.dead_letter_topic then
+      DeadOrder.note_move(queue, id)
     end
     -- A dead job that has moved ends here as "dead", so that its state can still be queried if finished jobs are kept.
     if ARGV.has_moved == "1" and queue.config.has_jobs and redis.call("ZSCORE", queue.dead, id) then

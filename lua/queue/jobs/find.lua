@@ -5,12 +5,14 @@
 --   id: id of the message
 -- Replies:
 --   OK now_ms state:text ahead at_ms:digits delivered:bytes record:bytes reason:text traceback?:text job?:bytes result?:bytes
---     progress?:bytes is_kept? journal?:bytes awaited_id?:text awaited_topic?:text: now_ms is Redis time.
+--     progress?:bytes is_kept? journal?:bytes awaited_id?:text awaited_topic?:text order_skip?:text:
+--     now_ms is Redis time.
 --     state is ready, delayed, inflight, waiting, dead or finished.
 --     ahead is the number of messages before this one, or -1 if unknown. For a waiting message, it counts those with its
 --     ordering key that wait before it or hold a slot, or else the pending members of its batch.
 --     is_kept = 1 if the message is kept after it ends.
 --     awaited_id and awaited_topic name the descendant or cleanup that it waits for (see WindDown.awaited_job).
+--     order_skip says why a redrive would skip a dead letter to keep the order of its key.
 --     The other values are as in queue.peek and queue/lib/storage/record
 --   MESSAGE_UNKNOWN settings?:bytes: there is no such message. The settings are included if they name other queues that may
 --     have it
@@ -20,6 +22,7 @@ local Clock = require("lib.clock")
 local Chain = require("queue.lib.jobs.chain")
 local WindDown = require("queue.lib.jobs.wind_down")
 local Journal = require("queue.lib.steps.journal")
+local DeadOrder = require("queue.lib.storage.dead_order")
 local Queue = require("queue.lib.storage.queue")
 local Record = require("queue.lib.storage.record")
 local Scores = require("queue.lib.storage.scores")
@@ -96,8 +99,22 @@ local job_id = waiting_member and Chain.job_id_of(waiting_member) or id
 if redis.call("HEXISTS", KEYS.messages, Record.chain_field .. job_id) == 1 then
   awaited_id, awaited_topic = WindDown.awaited_job({ messages = KEYS.messages }, job_id)
 end
+local order_skip
+if state == "dead" then
+  local _, _, key = Record.attributes_of(record)
+  local queue = { messages = KEYS.messages, keys_in_flight = KEYS.keys_in_flight }
+  local position = DeadOrder.position_of(queue, id)
+  -- This script cannot read the limits of single keys. A position shows that the key had one slot when the letter died.
+  if position or not config.key_limits then
+    queue.config = { key_hold = config.key_hold, key_concurrency = not config.key_limits and config.key_concurrency }
+    order_skip = DeadOrder.skip_reason(queue, key, position)
+  end
+  if order_skip then
+    awaited_id, awaited_topic = awaited_id or "", awaited_topic or ""
+  end
+end
 return {
   OK, Clock.now_ms(), state, ahead, at_ms, delivered or "", record, Record.without_claim(reason),
   traceback or "", job or "", result or "", progress or "", keep_ms > 0 and 1 or 0,
-  Journal.read(KEYS.messages, id) or "", awaited_id, awaited_topic,
+  Journal.read(KEYS.messages, id) or "", awaited_id, awaited_topic, order_skip,
 }

@@ -1,6 +1,6 @@
 --- queue.fail_step: store a failed attempt of a step of a delivered job.
 -- Promises: a stale receipt stores nothing. All attempts of a step share one journal entry, and each attempt counts once. A
---   result or a final failure is never replaced.
+--   result or a final failure is never replaced. Each attempt's error is also added to the job's latest errors.
 -- KEYS: fence queue
 -- ARGV:
 --   id: id of the message
@@ -23,6 +23,7 @@
 -- (see queue/lib/steps/journal_entry).
 local Memory = require("lib.memory")
 local Receipt = require("queue.lib.delivery.receipt")
+local Journal = require("queue.lib.steps.journal")
 local JournalEntry = require("queue.lib.steps.journal_entry")
 local JournalFailures = require("queue.lib.steps.journal_failures")
 local JournalPages = require("queue.lib.steps.journal_pages")
@@ -42,6 +43,7 @@ local until_ms = is_final and (tonumber(ARGV.run_ms) or 0) or queue.now_ms + ARG
 local state = is_final and "gave_up" or "retrying"
 local entry = JournalEntry.build_step(ARGV.name, state, queue.now_ms, until_ms, ARGV.value, ARGV.nested == "1")
 local stored = JournalPages.find_step(journal, ARGV.name)
+local is_new_attempt = true
 if stored then
   if JournalEntry.state_of(stored) ~= "retrying" then
     return { OK, stored }
@@ -52,6 +54,7 @@ if stored then
   if attempts_since < (is_final and 0 or 1) then
     return { OK, stored }
   end
+  is_new_attempt = attempts_since > 0
 end
 if is_final then
   entry = JournalFailures.failure_entry(JournalPages.text_of(journal), entry)
@@ -62,4 +65,8 @@ if refusal then
 end
 Memory.ignore_maxmemory(queue.messages)
 JournalPages.save(journal)
+local error_text = is_new_attempt and JournalEntry.error_of_failure(entry)
+if error_text then
+  Journal.add_error(queue, ARGV.id, JournalEntry.head_of(entry), error_text, ARGV.name)
+end
 return { OK, entry }

@@ -1,4 +1,4 @@
-"""Adds a pitfall of signals or step timeouts to a generated program, with the warning that it must cause."""
+"""Adds a pitfall of step timeouts to a generated program, with the warning that it must cause."""
 
 from dataclasses import replace
 from random import Random
@@ -9,19 +9,14 @@ from tests.job_programs.races.program import (
     block,
     hang,
     lock,
-    receive,
-    send,
     step,
 )
 
-UNREAD = "without receiving"
 BLOCKED_LOOP = "has exceeded the timeout"
 NEVER_BY_CHANCE = (BLOCKED_LOOP,)
-"""No other generated program may cause these. The loser of any race may leave signals unread."""
+"""No other generated program may cause these."""
 
-_ITEM = send("item", numbered=True, in_step=True)
 _PITFALLS: list[tuple[list[Operation], str | None]] = [
-    ([receive("item", 3), _ITEM], UNREAD),
     ([block("block")], BLOCKED_LOOP),
     ([hang("account", under_lock=True), lock("account", step("refund"))], None),
 ]
@@ -30,12 +25,8 @@ _PITFALLS: list[tuple[list[Operation], str | None]] = [
 def with_pitfall(program: Program, seed: int) -> Program:
     """Consecutive seeds cycle through the pitfalls. Each runs beside the losers of the races before it."""
     operations, warning = _PITFALLS[seed % len(_PITFALLS)]
-    if warning == UNREAD:
-        position = len(program.body)  # in the last run
-    elif warning is None:
-        position = 0  # beside another branch, timing would decide when a lock call returns
-    else:
-        position = Random(f"pitfall {seed}").randint(0, len(program.body))
+    # Beside another branch, timing would decide when a lock call returns.
+    position = 0 if warning is None else Random(f"pitfall {seed}").randint(0, len(program.body))
     return replace(program, body=[*program.body[:position], *operations, *program.body[position:]], warning=warning)
 
 

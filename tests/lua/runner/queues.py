@@ -231,7 +231,7 @@ class QueueCalls(BaseRunner):
         queues = [f"{topic}\1{name}" for name in to] or [topic]
         keys += [self.keys_of(queue, "")[kind] for queue in queues for kind in QUEUE_KEYS]
         options = pack([(message.priority, 0, message.key, message.headers.decode()) for _, message in messages])
-        argv: list[Any] = [self.fence, subscription, claimed_until, options, ""]
+        argv: list[Any] = [self.fence, subscription, claimed_until, options, "", ""]
         for id_of_move, message in messages:
             argv += (id_of_move, message.id, message.data)
         code, *fields = self.evalsha(self.scripts["queue.move_in"], keys, argv)

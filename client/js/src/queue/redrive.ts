@@ -1,8 +1,9 @@
-/** Redrives dead letters, and reports the durable jobs that the cluster skips. */
+/** Redrives dead letters, and reports those that the cluster skips. */
 
 import type { Schemas } from "../common/api";
 import { newRequestId } from "../common/names";
 import type { Transport } from "../transport/transport";
+import { messagesOfKey } from "./by-key";
 import { logHints } from "./hints";
 import { IDS_MAX, partsOf, withProgress } from "./id-parts";
 
@@ -11,10 +12,25 @@ const SKIPPED_SHOWN = 100;
 export interface Redriven {
   redriven: number;
   left: number;
-  /** How many durable jobs stay dead letters, because their work may have been undone. */
+  /** How many stay dead letters, because their work may have been undone or may be outdated. */
   skipped: number;
   /** The first 100 of them, with the reasons. */
   skippedJobs: Schemas["SkippedJob"][];
+}
+
+/** Redrives the oldest `max` letters of an ordering key. Letters that other topics sent here are not dead here. */
+export async function redriveKey(
+  transport: Transport,
+  { max, ...request }: Schemas["RedriveRequest"],
+  key: string,
+): Promise<Redriven> {
+  if (request.ids || request.group !== undefined) throw new TypeError("redrive takes ids, a group or a key.");
+  const { topic, subscription } = request;
+  const messages = await messagesOfKey(transport, "redrive", { topic, subscription, key });
+  const letters = messages.filter(
+    ({ state, message }) => state === "dead" || Object.hasOwn(message.headers ?? {}, "dead-reason"),
+  );
+  return await redrive(transport, { ...request, ids: letters.slice(0, max).map(({ id }) => id) });
 }
 
 export async function redrive(transport: Transport, request: Schemas["RedriveRequest"]): Promise<Redriven> {

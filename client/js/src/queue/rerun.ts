@@ -1,4 +1,4 @@
-/** Runs durable jobs again from one of their steps. */
+/** Runs jobs again, from one of their steps or from the beginning. */
 
 import { types } from "node:util";
 
@@ -15,8 +15,8 @@ const IDS_MAX = 100;
 type Names = Iterable<string> & object;
 
 export interface RerunOptions {
-  /** This step and all that were stored after it run again. */
-  step: string;
+  /** This step and all that were stored after it run again. Without it, done jobs run from their beginning. */
+  step?: string;
   /** Signals that the new run gets. Each signal that no kept wait has received must be here or in `dropSignals`. */
   keepSignals?: Names;
   /** Signals that must be sent again. */
@@ -34,9 +34,11 @@ export async function rerun(
   transport: Transport,
   source: Source,
   ids: Names,
-  options: RerunOptions,
+  options: RerunOptions = {},
 ): Promise<RerunJob[]> {
-  if (typeof options?.step !== "string") throw new TypeError('rerun needs a step: rerun(ids, { step: "price" })');
+  if (typeof options !== "object" || ("step" in options && typeof options.step !== "string")) {
+    throw new TypeError('rerun needs a step as a string, or no such option: rerun(ids, { step: "price" })');
+  }
   checkOptions(options, ["step", "keepSignals", "dropSignals", "storedBefore", "dryRun"]);
   const distinctIds = distinct("ids", ids);
   const request = {
@@ -73,7 +75,7 @@ function warnOfSkipped({ log }: Transport, { topic }: Source, skipped: RerunJob[
 /** The skipped jobs that may still have the old result. If no job has the step, its name may be wrong. */
 function needingAttention(jobs: RerunJob[]): RerunJob[] {
   if (jobs.every(({ reason }) => reason === "step_missing")) return jobs;
-  return jobs.filter(({ reason }) => reason && reason !== "step_missing" && reason !== "step_newer");
+  return jobs.filter(({ reason }) => reason && !["step_missing", "step_newer", "unfinished"].includes(reason));
 }
 
 function distinct(argument: string, names: Names): string[] {

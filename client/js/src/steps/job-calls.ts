@@ -57,11 +57,10 @@ export class JobCalls {
     return new SentMessages(this.run, () => this.steps);
   }
 
-  onJobReturned(): Promise<void> | undefined {
-    if (!this.startedSteps) return undefined;
+  onJobReturned(): undefined {
+    if (!this.startedSteps) return;
     const { replayCheck, log, run, journal, movedCalls } = this.steps;
     const expected = [...journal.earlierSteps].filter(({ name }) => !movedCalls.isTakenOver(name));
     replayCheck.warnOfUnasked(log, run.owner.label, expected);
-    return this.waits.warnOfUnreadSignals();
   }
 }

@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 _REDRIVEN_MAX = 1000
 _REASONS_SHOWN = 5
 id_option = click.option("--id", "ids", multiple=True, help="Id of a message. Can be given several times.")
+key_option = click.option("--key", help="Only the messages with exactly this ordering key.")
 group_option = click.option(
     "--group", type=str.lower, metavar="TEXT", help="Only the dead letters of this group of `simpul queue dead`."
 )
@@ -68,7 +69,7 @@ def dead(topic: str, subscription: str | None, url: str | None, as_json: bool) -
     type=click.IntRange(1, _REDRIVEN_MAX),
     default=_REDRIVEN_MAX,
     show_default=True,
-    help="Maximum number of messages. A --group is redriven whole unless you give it.",
+    help="Maximum number of messages. A --group or --key is redriven whole unless you give it.",
 )
 @click.option(
     "--to", help="Topic to which the messages are sent. By default, each goes back to the topic where it died."
@@ -76,6 +77,8 @@ def dead(topic: str, subscription: str | None, url: str | None, as_json: bool) -
 @id_option
 @click.option("--reason", help="Only dead letters with this reason, such as max_deliveries.")
 @group_option
+@key_option
+@click.option("--force", is_flag=True, help="Include overtaken letters, and letters of unread signals.")
 @click.option("--restart", is_flag=True, help="Run durable jobs from their beginning, without their stored steps.")
 @subscription_option
 @url_option
@@ -86,35 +89,39 @@ def redrive(
     ids: tuple[str, ...],
     reason: str | None,
     group: str | None,
+    key: str | None,
+    force: bool,
     restart: bool,
     subscription: str | None,
     url: str | None,
 ) -> None:
     """Make dead letters ready again, and print how many.
 
-    This includes messages that a worker rejected. To leave them out, use --reason max_deliveries.
+    This includes messages that a worker rejected. To leave them out, use --reason max_deliveries. A letter is
+    skipped if a later message of its ordering key has overtaken it.
 
     \b
     Examples:
       simpul queue redrive mails
       simpul queue redrive mails --id order-7
       simpul queue redrive mails --group 3f1c0a9be274
+      simpul queue redrive webhooks --key customer-7
     """
     from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.redrive import Redrive  # noqa: PLC0415
 
-    if sum(map(bool, (ids, reason, group is not None))) > 1:
-        raise click.UsageError("give only one of --id, --reason and --group")
+    if sum(map(bool, (ids, reason, group is not None, key is not None))) > 1:
+        raise click.UsageError("give only one of --id, --reason and --group, or --key")
     source = topic_of(topic, subscription, url)
     has_max = click.get_current_context().get_parameter_source("most") != ParameterSource.DEFAULT
     if has_max and most < len(set(ids)):
         raise click.UsageError("--max is below the number of ids: give only the ids to redrive")
-    if (ids or group is not None) and not has_max:
+    if (ids or group is not None or key is not None) and not has_max:
         most = sys.maxsize
     reports: list[Skipped] = []
     hints = PrintedHints(ids)
-    requests = Redrive(source, to, restart, hints)
-    count = source._client._run(requests.run(most, ids or None, reason, group, reports.append))
+    requests = Redrive(source, to, restart, hints, force=force)
+    count = source._client._run(requests.run(most, ids or None, reason, group, reports.append, key=key))
     has_left_letters = bool(reports or requests.staying)  # then the group exists, and needs no hint
     print_count(source, count, None if has_left_letters else group, hints)
     for total, jobs in reports:
@@ -122,6 +129,8 @@ def redrive(
             echo(f"simpul: skipped {job.id}: {job.detail}", err=True)
         needs_restart = any(job._needs_restart for job in jobs)
         advice = ". With --restart, jobs run from their beginning" if needs_restart else ""
+        if any(job._needs_force for job in jobs):
+            advice += ". With --force, letters run whatever has happened since"
         echo(f"simpul: {counted(total, 'job')} skipped{advice}", err=True)
     matched = count + requests.staying + sum(total for total, _jobs in reports)
     explain_unmatched_ids(ids, matched, "dead letter")
@@ -138,10 +147,11 @@ def redrive(
 @click.option(
     "--state",
     type=click.Choice(("ready", "delayed", "waiting", "dead", "finished"), case_sensitive=False),
-    help="State of the messages. It narrows --id. Without --id or --group, the default is ready.",
+    help="State of the messages. It narrows --id or --key. Without --id, --key or --group, the default is ready.",
 )
 @id_option
 @group_option
+@key_option
 @subscription_option
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @url_option
@@ -150,14 +160,16 @@ def purge(
     state: RestingState | None,
     ids: tuple[str, ...],
     group: str | None,
+    key: str | None,
     subscription: str | None,
     yes: bool,
     url: str | None,
 ) -> None:
-    """Remove all messages in one state, those with an --id, or a --group of dead letters, and print how many.
+    """Remove all messages in one state, those with an --id or a --key, or a --group of dead letters. Print how many.
 
     Messages in flight stay: `simpul queue cancel` ends them. Purging the ready messages also removes those that wait
     behind them for an ordering key. After a whole state is purged, standard error shows what is left in the others.
+    With --key, finished jobs stay unless --state names them.
 
     \b
     Examples:
@@ -169,17 +181,20 @@ def purge(
 
     if ids and group is not None:
         raise click.UsageError("give --id or --group, not both")
+    if key is not None and (ids or group is not None):
+        raise click.UsageError("--key cannot be combined with --id or --group")
     if group is not None and state not in (None, "dead"):
         raise click.UsageError(f"a --group has only dead letters: leave out --state {state}")
     source, hints = topic_of(topic, subscription, url), PrintedHints(ids)
     if not yes:
         require_input()
         later = "" if ids else " Any that arrive before you confirm are removed too."
-        click.confirm(escaped(f"Remove {_describe_purge(source, state, ids, group)}?{later}"), abort=True, err=True)
+        selection = _describe_purge(source, state, ids, group, key)
+        click.confirm(escaped(f"Remove {selection}?{later}"), abort=True, err=True)
     requests = Purge(source, hints)
-    count = source._client._run(requests.run(state, ids or None, group))
+    count = source._client._run(requests.run(state, ids or None, group, key))
     print_count(source, count, group, hints)
-    if not ids and group is None:
+    if not ids and group is None and key is None:
         _report_remaining(source)
     noun = "dead letter" if state == "dead" else f"{state} message" if state else "message"
     explain_unmatched_ids(ids, count + len(requests.inflight), noun)
@@ -197,7 +212,11 @@ def _status_if_allowed(source: Topic) -> TopicStatus | None:
         return None
 
 
-def _describe_purge(source: Topic, state: RestingState | None, ids: tuple[str, ...], group: str | None) -> str:
+def _describe_purge(
+    source: Topic, state: RestingState | None, ids: tuple[str, ...], group: str | None, key: str | None
+) -> str:
+    if key is not None:
+        return f"the {state or 'unfinished and dead'} messages of {source.name} with the key {key!r}"
     if group is not None:
         return f"the dead letters of {source.name} in group {group}"
     if ids:

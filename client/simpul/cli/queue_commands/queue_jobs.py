@@ -13,7 +13,7 @@ from simpul.cli.data_input import has_pending_input, single_value
 from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import as_line, compact, echo, one_line
 from simpul.cli.queue_commands.job_waits import describe_wait, explain_kick, ids_to_explain
-from simpul.cli.queue_commands.queue_dead_letters import explain_unmatched_ids, print_count
+from simpul.cli.queue_commands.queue_dead_letters import explain_unmatched_ids, key_option, print_count
 from simpul.cli.queue_commands.queue_options import check_topic_name, subscription_option, topic_of
 from simpul.common.arguments.spelling import is_typo_of
 from simpul.common.output.wording import in_utc
@@ -25,9 +25,11 @@ if TYPE_CHECKING:
 
     from simpul.api_types import Step
     from simpul.blocking.topic import Topic
+    from simpul.tasks.history import JobEvent
 
 _ENDED = ("done", "cancelled", "expired", "dead")
 _LABEL_WIDTH = 12
+_OVERCOME = " (overcome)"
 EXIT_PENDING = 3
 
 
@@ -41,7 +43,9 @@ EXIT_PENDING = 3
 def find(
     topic: str, message_id: str, wait: float | None, subscription: str | None, url: str | None, as_json: bool
 ) -> None:
-    """Show one message: its state, attempts, what it awaits, run times of steps, progress, result, error and traceback.
+    """Show one message: its state, attempts, what it awaits, run times of steps, progress, result, error and history.
+
+    The history has the failed attempts of the job and of its steps, and its signals.
 
     With --wait, the exit code is 0 if it is done, 1 if it has ended in another way, and 3 if it has not ended.
 
@@ -50,9 +54,11 @@ def find(
       simpul queue find mails order-7
       simpul queue find images job-3 --wait 60 --json | jq .result
     """
+    from simpul.api_types import Found  # noqa: PLC0415
     from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.hints import elsewhere_in  # noqa: PLC0415
     from simpul.queue.topic_admin import found  # noqa: PLC0415
+    from simpul.tasks.history import history_of  # noqa: PLC0415
     from simpul.tasks.jobs import finding  # noqa: PLC0415
 
     source = topic_of(topic, subscription, url)
@@ -64,8 +70,9 @@ def find(
     awaited = list(map(describe_wait, _open_steps(response))) if state == "delayed" else []
     run_ms = {step.name: step.run_ms for step in _steps(response) if step.run_ms}
     run_times = [f"{compact(name)}: {ms / 1000:.3f} s" for name, ms in run_ms.items()]
+    history = history_of(msgspec.json.decode(response, type=Found))
     if as_json:
-        of_steps = {"awaited_signals": signals, "run_ms": run_ms}
+        of_steps = {"awaited_signals": signals, "run_ms": run_ms, "history": history}
         echo(compact({"state": state, "ahead": ahead, **message._asdict(), **of_steps}))
     else:
         limit = message.max_deliveries
@@ -87,7 +94,8 @@ def find(
             "progress": None if message.progress is None else compact(message.progress),
             "result": None if message.result is None else compact(message.result),
             "reason": message.reason,
-            "error": message.error and one_line(message.error),
+            "error": message.error and one_line(message.error) + _overcome_mark(state, history),
+            "history": ("\n" + " " * _LABEL_WIDTH).join(map(_describe_event, history)) or None,
         }
         for name, value in facts.items():
             if value is not None:
@@ -97,6 +105,23 @@ def find(
     hints.elsewhere(elsewhere_in(response))
     if wait is not None and state != "done":
         sys.exit(1 if state in _ENDED else EXIT_PENDING)
+
+
+def _overcome_mark(state: str, history: list[JobEvent]) -> str:
+    """Follows the job's last error."""
+    attempts = [event for event in history if event.kind == "attempt"]
+    return _OVERCOME if state == "done" or (attempts and attempts[-1].is_overcome) else ""
+
+
+def _describe_event(event: JobEvent) -> str:
+    if event.kind == "signal":
+        text = f"signal {compact(event.name)}: {one_line(compact(event.data))}"
+    elif event.kind == "rerun":
+        text = f"rerun from {f'step {compact(event.name)}' if event.name else 'the beginning'}"
+    else:
+        step = f" of step {compact(event.name)}" if event.kind == "step" else ""
+        text = f"attempt {event.attempt}{step} failed: {one_line(event.error or '')}"
+    return f"{in_utc(event.at)}  {text}{_OVERCOME if event.is_overcome else ''}"
 
 
 def _parent_in(headers: Mapping[str, str]) -> str | None:
@@ -278,12 +303,18 @@ def cancel(
 @click.argument("topic")
 @click.argument("ids", metavar="[ID]...", nargs=-1)
 @click.option("--id", "option_ids", multiple=True, help="Another way to give an ID. Can be given several times.")
+@key_option
 @subscription_option
 @url_option
 def kick(
-    topic: str, ids: tuple[str, ...], option_ids: tuple[str, ...], subscription: str | None, url: str | None
+    topic: str,
+    ids: tuple[str, ...],
+    option_ids: tuple[str, ...],
+    key: str | None,
+    subscription: str | None,
+    url: str | None,
 ) -> None:
-    """Make delayed messages ready now, and print how many. It needs at least one ID.
+    """Make delayed messages ready now, and print how many. It needs at least one ID, or --key.
 
     This does not end a sleep or a wait of a durable job: that job is counted, runs, and is delayed again. Ordering
     keys, rates and pauses apply, too. For the first 100 IDs, standard error says what still holds a job.
@@ -293,13 +324,17 @@ def kick(
       simpul queue kick mails reminder-7
     """
     from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
-    from simpul.queue.kick import kicking  # noqa: PLC0415
+    from simpul.queue.kick import delayed_ids, kicking  # noqa: PLC0415
 
     ids += option_ids
-    if not ids:
-        raise click.UsageError("give the IDs of the messages. `simpul queue peek --state delayed` lists them")
+    if ids and key is not None:
+        raise click.UsageError("give either IDs or --key")
+    if not ids and key is None:
+        raise click.UsageError("give the IDs of the messages, or --key. `simpul queue peek --state delayed` lists them")
     source, hints = topic_of(topic, subscription, url), PrintedHints(ids)
-    explained = ids_to_explain(source, ids)
+    if key is not None:
+        ids = tuple(source._client._run(delayed_ids(source, key, hints)))
+    explained = ids_to_explain(source, ids) if ids else []
     count = source._client._run(kicking(source, ids, hints))
     print_count(source, count, None, hints)
     rate_held = explain_kick(source, explained, count)

@@ -1,4 +1,4 @@
-"""`simpul queue rerun`: runs durable jobs again from one of their steps."""
+"""`simpul queue rerun`: runs jobs again, from one of their steps or from the beginning."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ _STATES = ("ready", "delayed", "waiting", "inflight", "dead", "finished", "done"
 
 @click.command()
 @click.argument("topic")
-@click.option("--step", required=True, metavar="NAME", help="This step and all that were stored after it run again.")
+@click.option("--step", metavar="NAME", help="This step and all that were stored after it run again.")
 @id_option
 @click.option("--search", "text", help="All jobs that `simpul queue search` finds with this text.")
 @click.option("--key", help="All jobs with exactly this ordering key. It narrows --search.")
@@ -56,7 +56,7 @@ _STATES = ("ready", "delayed", "waiting", "inflight", "dead", "finished", "done"
 @json_option
 def rerun(
     topic: str,
-    step: str,
+    step: str | None,
     ids: tuple[str, ...],
     text: str | None,
     key: str | None,
@@ -71,7 +71,8 @@ def rerun(
 ) -> None:
     """Run durable jobs again from a step. They keep the results of their earlier steps.
 
-    A rerun repeats all later steps, and undoes none of their effects.
+    A rerun repeats all later steps, and undoes none of their effects. Without --step, jobs that are done and still
+    kept run again from their beginning.
 
     The exit code is 1 if no job has the step, or if a skipped job may still have its old result.
 
@@ -79,6 +80,7 @@ def rerun(
     Examples:
       simpul queue rerun orders --step price --id order-7 --drop-signal approved
       simpul queue rerun orders --step price --search fulfil --stored-before 2026-01-31T09:00Z
+      simpul queue rerun webhooks --id event-17
     """
     from simpul.cli.queue_commands.queue_hints import PrintedHints  # noqa: PLC0415
     from simpul.queue.rerun import needing_attention, rerunning  # noqa: PLC0415
@@ -140,7 +142,7 @@ def _describe(job: RerunJob, chosen_signals: set[str], dry_run: bool) -> str:
         return f"skipped ({job.reason}). Give --keep-signal or --drop-signal for {names}."
     if job.reason:
         return f"skipped ({job.reason}). {job.detail}"
-    names = ", ".join(map(compact, job.steps[:_STEPS_SHOWN]))
+    names = ", ".join(map(compact, job.steps[:_STEPS_SHOWN])) or "from its beginning"
     more = f" and {job.step_count - _STEPS_SHOWN} more" if job.step_count > _STEPS_SHOWN else ""
     return f"{'would rerun' if dry_run else 'reruns'} {names}{more}"
 

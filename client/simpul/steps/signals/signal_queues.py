@@ -2,21 +2,13 @@
 
 from __future__ import annotations
 
-import logging
-import re
 from collections import Counter
-from collections.abc import Collection, Iterable
 from itertools import count
 
-from simpul.queue.message import Attempt
 from simpul.steps.replay.claims import Claims
-from simpul.steps.storage.control_entries import NAME_BYTES_MAX, ReceiveEntry, parse_name
+from simpul.steps.storage.control_entries import NAME_BYTES_MAX, ReceiveEntry
 from simpul.steps.storage.journal import Journal
 from simpul.tasks.signal_names import queue_name
-
-_FIRST = " #1"
-_NUMBERED = re.compile(r"(.+) #\d+")
-_log = logging.getLogger("simpul")
 
 
 class SignalQueues:
@@ -25,13 +17,8 @@ class SignalQueues:
     def __init__(self) -> None:
         self._calls = Counter[str]()
         self._taken = Claims()
-        self._awaited_directly: set[str] = set()
         self._former_names: dict[str, str] = {}
         """In journals of 0.11.0, a step for a member of a `(str, Enum)` is named after the member, not its value."""
-
-    @property
-    def is_used(self) -> bool:
-        return bool(self._calls)
 
     def next_wait(self, name: str) -> tuple[str, list[str]]:
         """The step name and the signals of the next call. All clients derive them in this way."""
@@ -55,29 +42,6 @@ class SignalQueues:
     def take(self, signal: str) -> bool:
         """Returns False if a concurrent call has taken it."""
         return self._taken.claim(signal)
-
-    def on_wait(self, name: str, signals: Iterable[str] | None) -> None:
-        """Programs may number signals themselves, and need not read all of those."""
-        if not isinstance(parse_name(name), ReceiveEntry):
-            self._awaited_directly.update(signals or [name])
-
-    def warn_of_unread(self, attempt: Attempt, journal: Journal, signals: Collection[str]) -> None:
-        names = [signal.removesuffix(_FIRST) for signal in signals if signal.endswith(_FIRST)]
-        for step in journal.earlier_steps.values() if names else ():
-            self.on_wait(step.name, step.signals)
-        numbered_by_program = {match[1] for match in map(_NUMBERED.fullmatch, self._awaited_directly.copy()) if match}
-        for name in names:
-            if name in numbered_by_program:
-                continue
-            numbered = (signal for signal in signals if re.fullmatch(rf"{re.escape(name)} #\d+", signal))
-            if unread := sum(map(self._is_unread, numbered)):
-                _log.warning(
-                    "%s has returned without receiving %d of its signals %r. They are lost. Receive until the sender's "
-                    "last signal, or until a timeout. To discard them, receive with timeout=0 until that raises.",
-                    attempt,
-                    unread,
-                    name,
-                )
 
     def _is_unread(self, signal: str) -> bool:
         return signal not in self._taken

@@ -5,6 +5,7 @@
 -- that was passed over, so that each is examined only once. If that one has left, the search begins at the front again.
 local Limits = require("limits")
 local Ending = require("queue.lib.delivery.ending")
+local DeadOrder = require("queue.lib.storage.dead_order")
 local Flow = require("queue.lib.storage.flow")
 local JobRecord = require("queue.lib.storage.job_record")
 local ReadBudget = require("queue.lib.storage.read_budget")
@@ -47,6 +48,7 @@ function DeadRetention.remove_expired(queue, count)
       redis.call("HSET", queue.flow, Flow.last_kept_field, redis.call("ZSCORE", queue.dead, id) .. " " .. id)
     else
       redis.call("ZREM", queue.dead, id)
+      DeadOrder.forget(queue, id)
       Ending.end_message(queue, id, "removed", "")
       removed = removed + 1
     end

@@ -21,12 +21,10 @@ function DelayedExpiry.keep_topic_if_expired_early(queue, id)
   end
 end
 
--- Makes a job a dead letter if the queue's retention has ended during its back-off, sleep or wait. Returns whether it did. The
--- retention is meant for a backlog, and this job's work has begun. A job whose own TTL is shorter expires instead, and so does
--- one in a temporary subscription.
+-- Makes a job a dead letter if the queue's retention has ended during its back-off, sleep or wait. Returns whether it did.
+-- Unlike Ending.is_cut_short, this also covers a message that its consumer has postponed without using an attempt.
 function DelayedExpiry.bury_if_cut_short(queue, id)
-  local retention_ms = not queue.config.idle_ms and queue.config.retention_ms or 0
-  local due_at = retention_ms > 0 and tonumber(redis.call("ZSCORE", queue.delayed, id))
+  local due_at = queue.config.retention_ms and tonumber(redis.call("ZSCORE", queue.delayed, id))
   if not due_at then
     return false
   end
@@ -36,8 +34,7 @@ function DelayedExpiry.bury_if_cut_short(queue, id)
   end
   local record = ReadBudget.read_record(queue, id)
   local _, expires_at, key = Record.attributes_of(record)
-  local has_shorter_ttl = expires_at < Record.published_ms(record) + retention_ms
-  if has_shorter_ttl or due_at < expires_at then
+  if due_at < expires_at or not Ending.expires_by_retention(queue, Record.published_ms(record), expires_at) then
     return false
   end
   redis.call("ZREM", queue.delayed, id)

@@ -5,6 +5,7 @@
 -- behind them, so that they cannot undo its new work. Chain.acquire_for_new has the one exception.
 --
 -- While the job's children are being stopped (see queue/lib/jobs/wind_down), no cleanup becomes active and the field is empty.
+local DeadOrder = require("queue.lib.storage.dead_order")
 local Flow = require("queue.lib.storage.flow")
 local JobRecord = require("queue.lib.storage.job_record")
 local Message = require("queue.lib.storage.message")
@@ -16,7 +17,7 @@ local Chain = {}
 
 -- Like Message.acquire_key_slot, for a message that may first have to wait in a chain. Returns true if the message may become
 -- ready now, and otherwise adds it to `ordering_queue`. For a cleanup, `cleanup_of` is the id of the job that released it.
-function Chain.acquire_slots(queue, id, key, cleanup_of, resumes)
+function Chain.acquire_slots(queue, id, key, cleanup_of, resumes, position)
   local chain = queue.config.has_jobs and Record.chain_field .. (cleanup_of or id)
   if chain and redis.call("HEXISTS", queue.messages, chain) == 1 then
     local member = Record.ordering_member(chain, redis.call("HINCRBY", queue.flow, Flow.sequence_field, 1), id)
@@ -26,7 +27,7 @@ function Chain.acquire_slots(queue, id, key, cleanup_of, resumes)
   elseif cleanup_of then
     redis.call("HSET", queue.messages, chain, id)
   end
-  return Message.acquire_key_slot(queue, id, key, cleanup_of, resumes)
+  return Message.acquire_key_slot(queue, id, key, cleanup_of, resumes, position)
 end
 
 -- Like Chain.acquire_slots, for a message that was never delivered. By default, cleanups hold their ordering key until they end.
@@ -56,7 +57,8 @@ function Chain.advance(queue, id, job_id)
     local priority, _, key = Record.attributes_of(ReadBudget.read_record(queue, id))
     redis.call("ZREM", queue.ordering_queue, member)
     redis.call("HDEL", messages, Record.member_field .. id)
-    if Chain.acquire_slots(queue, id, key, id ~= job_id and job_id) then
+    local position = id == job_id and key ~= "" and DeadOrder.position_of(queue, id)
+    if Chain.acquire_slots(queue, id, key, id ~= job_id and job_id, false, position) then
       Message.make_ready_from_now(queue, id, priority)
     end
     if id ~= job_id then

@@ -63,20 +63,19 @@ function Journal.delete(queue, id)
   redis.call("HDEL", queue.messages, Record.journal_field .. id)
 end
 
--- Adds an attempt's error to the job's journal, if the job has one. At the limit, the oldest error is dropped. The job does not
--- depend on these errors, so the write is allowed to fail, as it does if it is the script's first write and Redis is full.
-function Journal.add_error(queue, id, attempt, message)
+-- Adds the error of an attempt of the job, or of its step `step_name`, to the job's journal. At the limit, the oldest error is
+-- dropped. The job does not depend on these errors, so the write is allowed to fail, as it does if it is the script's first write
+-- and Redis is full.
+function Journal.add_error(queue, id, attempt, message, step_name)
   local has_pages = redis.call("HEXISTS", queue.messages, Record.pages_field .. id) == 1
   local field = has_pages and Record.page_field(id, Record.errors_page) or Record.journal_field .. id
-  local text = redis.call("HGET", queue.messages, field) or has_pages and ""
-  if not text then
-    return
-  end
+  local text = redis.call("HGET", queue.messages, field) or ""
   if #JournalEntry.entries_in(ReadBudget.count_read(queue, text), JournalEntry.error_section) >= Limits.journal_errors_max then
     text = JournalEntry.with_entry_replaced(text, JournalEntry.next_entry(text, JournalEntry.error_section, 1), "")
   end
   local shortened = string.sub(message, 1, Limits.journal_error_bytes_max)
-  local entry = JournalEntry.build(JournalEntry.error_section, attempt, "failed", queue.now_ms, 0, shortened)
+  local name = step_name and attempt .. " " .. step_name or attempt
+  local entry = JournalEntry.build(JournalEntry.error_section, name, "failed", queue.now_ms, 0, shortened)
   redis.pcall("HSET", queue.messages, field, text .. entry)
 end
 

@@ -2,6 +2,8 @@
 --
 -- The sorted set `due` has a member for each queue: the name of its Redis key `ready`. The score is the time at which the queue
 -- next needs work, such as the end of a delay. The sorted set `timetable` does the same for schedules.
+local Limits = require("limits")
+
 local Due = {}
 
 -- A special member of `due` and `timetable`, whose score is the time of the partition owner's next check. A script that schedules
@@ -45,6 +47,12 @@ function Due.set_next_tick(tick_index, member, at)
   if at ~= "+inf" then
     notify_partition_owner(tick_index, at)
   end
+end
+
+-- Schedules the work for a new dead letter: its move to the dead-letter topic, or else the end of its retention.
+function Due.process_dead_letter(queue)
+  local retention_ms = queue.config.dead_retention_ms or Limits.dead_retention_ms_default
+  Due.process_by(queue, queue.config.dead_letter_topic and queue.now_ms or queue.now_ms + retention_ms)
 end
 
 return Due

@@ -14,7 +14,6 @@ import { anyOf, childCount, errorOfStep, isOpen } from "./waits.js";
 export const UNFINISHED = ["ready", "delayed", "waiting", "inflight"];
 const RELATIVES_EVERY_MS = 5000;
 const EVENTS_PER_PAGE = 100;
-const RERUN_NOTE = "rerun from step ";
 // Other states are grey.
 const TONES = {
   success: ["done", "succeeded", "slept", "received"],
@@ -86,11 +85,11 @@ function stepEvent(step, hasEnded, children) {
   return { ...described, state, name: step.name, atMs: step.at_ms, step };
 }
 
-function attemptEvent({ attempt, at_ms, error }) {
-  if (attempt === 0 && error.startsWith(RERUN_NOTE)) {
-    return { kind: "Job", state: "rerun", atMs: at_ms, details: [`from the step “${error.slice(RERUN_NOTE.length)}”`] };
-  }
-  return { kind: `Attempt ${attempt}`, state: "failed", atMs: at_ms, details: [code(error)] };
+/** A failed attempt of the job or of a step, or a rerun. */
+function attemptEvent({ kind, name, attempt, at_ms, error, overcome }) {
+  if (kind === "rerun") return { kind: "Job", state: "rerun", atMs: at_ms, details: [name ? `from the step “${name}”` : "from the beginning"] };
+  const subject = kind === "step" ? { kind: `Attempt ${attempt} of`, name } : { kind: `Attempt ${attempt}` };
+  return { ...subject, state: "failed", atMs: at_ms, isRepeatable: true, details: [code(error), overcome && "overcome by a later attempt"] };
 }
 
 function storedCleanupEvent({ name, at_ms, released, message }, hasEnded) {
@@ -127,7 +126,7 @@ function inTimeOrder(events) {
 }
 
 function eventsOf(job, queue, children, cleanupMessages) {
-  const { steps, signals, errors, cleanups = [] } = job.journal;
+  const { steps, signals, cleanups = [] } = job.journal;
   const isMoved = Boolean(job.message.headers?.["dead-reason"]);
   const hasEnded = isMoved || !UNFINISHED.includes(job.state);
   const released = cleanups.filter((cleanup) => cleanup.released).toReversed();
@@ -139,7 +138,7 @@ function eventsOf(job, queue, children, cleanupMessages) {
     ...cleanups.map((cleanup) => storedCleanupEvent(cleanup, hasEnded)),
     ...steps.map((step) => ({ ...stepEvent(step, hasEnded, children), ...spanOfStep(step, signals, toMs) })),
     ...signals.map(({ name, at_ms, data }) => ({ kind: "Signal", name, state: "sent", atMs: at_ms, details: [json(data)] })),
-    ...errors.map(attemptEvent),
+    ...(job.history ?? []).filter(({ kind }) => kind !== "signal").map(attemptEvent),
     hasEnded && { kind: "Job", ...end },
     ...released.map((cleanup) => releasedCleanupEvent(cleanup, queue, cleanupMessages?.get(cleanup.id))),
   ];
@@ -175,7 +174,7 @@ export function History({ about, job, onDone }) {
   const lastPage = Math.ceil(events.length / EVENTS_PER_PAGE) - 1;
   const page = Math.min(chosenPage, lastPage); // a rerun shortens the history
   const shown = events.slice(page * EVENTS_PER_PAGE, (page + 1) * EVENTS_PER_PAGE);
-  const keyOf = ({ kind, name }, position) => (name ? `${kind} ${name}` : position);
+  const keyOf = ({ kind, name, isRepeatable }, position) => (name && !isRepeatable ? `${kind} ${name}` : position);
   const actionOf = ({ step }) => step && html`<${Rerun} about=${about} id=${job.id} step=${step} onDone=${onDone} />`;
   return html`<div><${Problem} error=${children.error ?? cleanups.error} />
     ${lastPage > 0 && html`<${Pager} page=${page} lastPage=${lastPage} total=${events.length} onPage=${setPage} />`}

@@ -13,6 +13,7 @@ import { useLive } from "./live.js";
 import { Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, preciseDuration, titleOf } from "./parts.js";
 import { Published } from "./published.js";
 import { originOf } from "./relatives.js";
+import { Rerun } from "./rerun.js";
 import { checkMessages } from "./shown.js";
 import { Timeline, spanOfJob } from "./timeline.js";
 import { Traceback, errorFirst } from "./traceback.js";
@@ -26,6 +27,8 @@ const CALL_EVERY_MS = 30_000;
 const DELAY_MS_MAX = 366 * 24 * 60 * 60 * 1000;
 
 const isRedrivable = (job) => listOf(job) === "dead" || isMovedLetter(job, job.state);
+/** The journal of any other job has only errors. */
+const isDurable = ({ journal }) => Boolean(journal && (journal.scoped || journal.steps.length || journal.signals.length || journal.cleanups || !journal.errors.length));
 const isRestartSkipped = (job) => ["parent_undone", "job_restarted"].includes(job.redrive_skip?.reason);
 
 /** Whether the last delivery of a delayed job has failed. It then awaits its retry, although steps may be open. */
@@ -141,16 +144,17 @@ function Actions({ about, job, onDone }) {
   return html`<div class="actions">
     ${signals.length > 0 && html`<${SendSignal} about=${about} id=${id} names=${signals} check=${check} onDone=${onDone} />`}
     ${isDead && html`<${RedriveSome} about=${about} state=${listOf(job)} rows=${[job]} onDone=${onDone} />`}
-    ${isDead && journal && html`<${Action} danger label="Restart" disabled=${isRestartSkipped(job)} question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} check=${check} run=${(_, post) => redrive(post, { ...about, ids: [id], restart: true })} onDone=${onDone} />`}
+    ${isDead && isDurable(job) && html`<${Action} danger label="Restart" disabled=${isRestartSkipped(job)} question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} check=${check} run=${(_, post) => redrive(post, { ...about, ids: [id], restart: true })} onDone=${onDone} />`}
+    ${state === "done" && html`<${Rerun} about=${about} id=${id} finishedMs=${job.finished_ms} onDone=${onDone} />`}
     ${UNFINISHED.includes(state) && html`<${Cancel} about=${about} row=${job} onDone=${onDone} />`}
     <${ForSome} about=${about} state=${listOf(job)} targets=${[{ id, message, state: listOf(job) }]} onDone=${onDone} />
     <${Action} label="Publish a copy" question=${copyQuestion} fields=${[{ name: "data", title: "JSON", value: stringify(message.data, 2), isLong: true }]} run=${copy} />
   </div>`;
 }
 
-function redriveEffectOf({ journal, redrive_skip }) {
-  if (redrive_skip) return `would skip this job. ${redrive_skip.detail}`;
-  return journal ? "continues this job where it failed. Finished steps do not run again." : "delivers this message again.";
+function redriveEffectOf(job) {
+  if (job.redrive_skip) return `would skip this job. ${job.redrive_skip.detail}`;
+  return isDurable(job) ? "continues this job where it failed. Finished steps do not run again." : "delivers this message again.";
 }
 
 function copyEffectOf(about, job) {
@@ -166,7 +170,8 @@ function Repairs({ about, job }) {
   const lines = [
     isDead && ["Redrive", redriveEffectOf(job)],
     job.journal?.steps.length > 0 && !isMovedLetter(job, job.state) && ["Rerun", "at a step of the history, runs that step and the later ones again. It first checks whether it can."],
-    isDead && job.journal && ["Restart", isRestartSkipped(job) ? "would skip this job, too." : "runs this job from its beginning. Every step runs again."],
+    job.state === "done" && ["Run again", "runs this job from its beginning, under the same id."],
+    isDead && isDurable(job) && ["Restart", isRestartSkipped(job) ? "would skip this job, too." : "runs this job from its beginning. Every step runs again."],
     ["Publish a copy", copyEffectOf(about, job)],
   ];
   return html`<dl class="facts repairs">${lines.filter(Boolean).map(([title, effect]) => html`<dt>${title}</dt><dd>${effect}</dd>`)}</dl>`;

@@ -72,9 +72,12 @@ export async function redrive(post, which, most) {
 }
 
 export const RESTART_EFFECT = "Stored steps and signals are forgotten, so every step runs again, with new children.";
+const FORCE_EFFECT = "Includes overtaken letters, which may undo newer work of their ordering key, and letters of unread signals.";
+const FORCIBLE = ["overtaken", "order_unknown", "unread_signals"];
 
-export const Redrive = ({ which, most, ...action }) => html`<${Action} run=${({ restart }, post) => redrive(post, restart ? { ...which, restart: true } : which, most)} ...${action}>
-  <label class="choice"><input type="checkbox" name="restart" /> Restart durable jobs<small>${RESTART_EFFECT}</small></label><//>`;
+export const Redrive = ({ which, most, ...action }) => html`<${Action} run=${({ restart, force }, post) => redrive(post, { ...which, ...(restart && { restart: true }), ...(force && { force: true }) }, most)} ...${action}>
+  <label class="choice"><input type="checkbox" name="restart" /> Restart durable jobs<small>${RESTART_EFFECT}</small></label>
+  <label class="choice"><input type="checkbox" name="force" /> Force<small>${FORCE_EFFECT}</small></label><//>`;
 
 /** Removes messages until about `most` are gone. It stops there, because others may come meanwhile. */
 async function purgePages(post, which, most) {
@@ -164,11 +167,11 @@ function sourcesOf(letters) {
   return titles.slice(0, SOURCES_SHOWN).join(", ") + (hidden > 0 ? ` and ${hidden} more` : "");
 }
 
-/** The button that redrives these rows of a list, which are all dead or all moved letters. It needs a row that is not known to be skipped. */
+/** The button that redrives these rows of a list, which are all dead or all moved letters. It needs a row that is not known to be skipped, or that force would take. */
 export function RedriveSome({ about, state, rows, suffix = "", onDone }) {
   const ids = rows.map((row) => row.id);
   const question = state === "dead" ? `Deliver ${namesOf(ids)} again?` : `Send ${namesOf(ids)} back to ${sourcesOf(rows)}?`;
-  return html`<${Redrive} label=${`Redrive${suffix}`} question=${question} which=${{ ...about, ids }} check=${() => checkMessages(about, rows)} onDone=${onDone} disabled=${rows.every((row) => row.redrive_skip)} />`;
+  return html`<${Redrive} label=${`Redrive${suffix}`} question=${question} which=${{ ...about, ids }} check=${() => checkMessages(about, rows)} onDone=${onDone} disabled=${rows.every(({ redrive_skip }) => redrive_skip && !FORCIBLE.includes(redrive_skip.reason))} />`;
 }
 
 /** The other buttons for these `targets`, each an `id`, its `message` and its `state`. `state`: the one that they share, if any. `suffix` ends each label. */

@@ -1,4 +1,4 @@
-// The dialog that runs a job again from one of its steps. It first shows what will run again.
+// The dialog that runs a job again from one of its steps, or from its beginning. It first shows what will run again.
 
 import { html, useEffect, useRef, useState } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
@@ -36,6 +36,7 @@ function Preview({ request, preview: { outcome, error }, onPreview }) {
   if (!outcome) return html`<p class="quiet">Checking what would run again…</p>`;
   if (!isPossible(outcome)) return html`<p class="notice">This job cannot be rerun. ${escaped(explain(outcome))}</p>`;
   const { steps, step_count, signals } = outcome;
+  if (!step_count && !signals.length) return html`<p><strong>The whole job will run again.</strong> Earlier effects are not undone.</p>`;
   return html`<p><strong>${plural(step_count, "stored step")} will run again, and so will every step that has no stored result yet.</strong> Earlier effects are not undone, and unfinished children of these steps are cancelled. Dead ones can no longer be redriven.</p>
     <ul class="rerun-steps" tabindex="0" aria-label="Stored steps that will run again">
       ${steps.map((name) => html`<li><${Whole}>${name}<//></li>`)}
@@ -48,19 +49,21 @@ function explain({ reason, detail }) {
   return ["step_missing", "step_newer", "has_signals"].includes(reason) ? "It has changed meanwhile. Check its history again." : detail;
 }
 
-export function Rerun({ about, id, step, onDone }) {
+/** Without `step`, the job must be done. `finishedMs` is then the time of its end. */
+export function Rerun({ about, id, step, finishedMs, onDone }) {
   const [preview, setPreview] = useState({});
   const latestPreview = useRef();
   latestPreview.current = preview;
   // If somebody else reruns the job meanwhile, this request skips it.
-  const request = { ...about, ids: [id], step: step.name, stored_before_ms: step.at_ms + 1 };
+  const request = { ...about, ids: [id], step: step?.name, stored_before_ms: (step?.at_ms ?? finishedMs) + 1 };
   const rerun = async (inputs, post) => {
     const chosen = (choice) => latestPreview.current.outcome.signals.filter((name) => inputs[SIGNAL_INPUT + name] === choice);
     const response = await post("/queue/rerun", { ...request, keep_signals: chosen("keep"), drop_signals: chosen("drop") });
     const [outcome] = response.jobs;
-    const text = outcome.reason ? `The job was not rerun. ${explain(outcome)}` : `The job repeats ${plural(outcome.step_count, "stored step")}, and then runs to its end.`;
+    const effect = step ? `The job repeats ${plural(outcome.step_count, "stored step")}, and then runs to its end.` : "The job runs again.";
+    const text = outcome.reason ? `The job was not rerun. ${explain(outcome)}` : effect;
     return withHints(text, about, response);
   };
-  return html`<${Action} danger label="Rerun" question=${`Run ${id} again from “${step.name}”?`} canConfirm=${isPossible(preview.outcome) ?? false} run=${rerun} onDone=${onDone}>
+  return html`<${Action} danger label=${step ? "Rerun" : "Run again"} question=${`Run ${id} again from ${step ? `“${step.name}”` : "its beginning"}?`} canConfirm=${isPossible(preview.outcome) ?? false} run=${rerun} onDone=${onDone}>
     <div><${Preview} request=${request} preview=${preview} onPreview=${setPreview} /></div><//>`;
 }

@@ -26,6 +26,7 @@ from simpul_server.store.scripts.multi_call_requests import Changes
 from simpul_server.store.scripts.script_call import Script
 
 KICK = Script("queue.kick")
+FORCE_REDRIVE = Script("queue.force_redrive")
 
 
 class KickRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -84,6 +85,7 @@ async def make_ready(
     *,
     notes: RedriveNotes,
     old_children: RemovedChildren | None = None,
+    script: Script = KICK,
     **arguments: object,
 ) -> Kicked:
     """Make the messages with these ids ready; without ids, the first `count`. Large messages take several calls.
@@ -93,7 +95,7 @@ async def make_ready(
     """
     skipped = notes.skipped
     identity = identities.next() if skipped else None  # only the first call has the id of the request itself
-    reply = await queues.call(KICK, request, identity, items=ids, max=count, **arguments)
+    reply = await queues.call(script, request, identity, items=ids, max=count, **arguments)
     kicked, offset = 0, 0
     with Changes(are_made=True):
         while True:
@@ -109,5 +111,5 @@ async def make_ready(
                 return Kicked(kicked, reply.left)
             ids = ids[-count:]
             reply = await queues.call(
-                KICK, request, identities.next(), items=ids, max=count, offset=offset, **arguments
+                script, request, identities.next(), items=ids, max=count, offset=offset, **arguments
             )

@@ -13,6 +13,8 @@ from simpul_server.queue.records import last_delivery, message_of
 from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_reply import Record
 
+UNREAD_SIGNALS = "unread_signals"
+"""The reason of a letter that holds the signals which its job has not received."""
 _headers_of = msgspec.json.Decoder(dict[str, str]).decode
 
 
@@ -59,6 +61,14 @@ class Claim(NamedTuple):
     def skip_reasons(self) -> dict[str, str]:
         """Why each of the jobs that cannot resume is skipped, by its id."""
         return {letter.id: letter.unresumable for letter in self.letters if letter.unresumable}
+
+    def letters_of_signals(self) -> dict[str, str]:
+        """The same for the letters of unread signals, which need force."""
+        return {
+            letter.id: UNREAD_SIGNALS
+            for letter in self.letters
+            if UNREAD_SIGNALS in (letter.cause_headers["dead-reason"], letter.headers.get("dead-reason"))
+        }
 
 
 def reasons_by_id(unresumable: list[bytes] | None) -> dict[str, str]:

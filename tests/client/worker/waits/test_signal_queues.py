@@ -86,16 +86,6 @@ def test_concurrent_receives_get_different_signals(sp: SimpulFixture, asp: Async
     assert (job.result(), caplog.messages) == (ITEMS, [])
 
 
-def test_job_that_returns_warns_of_unread_signals_unless_it_numbers_them_itself(sp: SimpulFixture, caplog: Log) -> None:
-    job = start(sp, lambda job: [job.receive("item"), job.wait_for("round #1"), job.wait_for("paid #2")])
-    for name in ("item", "item", "item", "round", "round", "paid", "paid", "note"):
-        job.send(name)
-    job.signal("order #7")
-    sp.drain()
-    unread = [message.partition("without receiving ")[2].partition(".")[0] for message in caplog.messages]
-    assert unread == ["2 of its signals 'item'", "1 of its signals 'note'"]
-
-
 def test_receive_inside_a_step_is_refused(sp: SimpulFixture) -> None:
     start(sp, lambda job: job.step("add", job.receive, "item"))
     with pytest.raises(RuntimeError, match="inside its step 'add'"):

@@ -4,7 +4,7 @@ import pytest
 
 from tests.lua.runner import Runner
 
-VALUES = 14
+VALUES = 16
 
 
 @pytest.mark.parametrize("taken", [1, 1_250])

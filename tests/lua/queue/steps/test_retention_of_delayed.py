@@ -43,7 +43,7 @@ async def test_pause_beyond_the_retention_makes_a_dead_letter_and_frees_the_key(
     assert (letter["id"], letter["reason"]) == ("j", "retention")
     await job.ask("/queue/publish", topic="t", data="next", key="k")
     assert await job.drain() == ["next"]
-    await job.ask("/queue/redrive", topic="t")
+    await job.ask("/queue/redrive", topic="t", force=True)
     assert await job.resumes(2 * HOUR_MS)
 
 

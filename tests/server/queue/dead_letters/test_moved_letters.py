@@ -17,6 +17,7 @@ def _no_time_limit(monkeypatch: pytest.MonkeyPatch) -> None:
 
 async def move_letters(node: DirectNode, count: int) -> list[str]:
     """Returns their ids in the dead-letter topic, in order."""
+    await node.ask("/queue/settings", topic="t", dead_letter_topic="grave")
     for number in range(count):
         await node.ask("/queue/publish", topic="t", data=number, key="k")
         await bury(node, await deliver(node))

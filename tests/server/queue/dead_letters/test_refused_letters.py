@@ -58,6 +58,7 @@ async def test_moves_to_other_topics_still_drop_the_oldest(direct_node: DirectNo
 async def test_redrive_counts_refusals_by_topic_and_only_the_named_letters_that_are_blocked(
     direct_node: DirectNode,
 ) -> None:
+    await direct_node.ask("/queue/settings", topic="paused", dead_letter_topic="grave")
     await send_to_grave(direct_node, "paused", "abc", key="k")
     await send_to_grave(direct_node, "t", "d")
     await direct_node.ask("/queue/pause", topic="paused", publish=True)

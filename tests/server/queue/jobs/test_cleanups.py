@@ -84,8 +84,8 @@ def _named(value: Any) -> str | None:
         *(((bury, then), "dead") for then in (move, cancel, purge, outlive_retention)),
         *(((cancel, then), "cancelled") for then in (nack, bury, sleep, undeliver, time_out)),
         *(((first, cancel), "cancelled") for first in (sleep, undeliver)),
-        ((sleep, expire), "dead"),  # the retention ends a job that has begun as a dead letter
-        ((undeliver, expire), "expired"),
+        # The retention ends a job that has begun as a dead letter.
+        *(((first, expire), "dead") for first in (sleep, undeliver)),
     ],
     ids=_named,
 )

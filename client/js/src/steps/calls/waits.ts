@@ -1,6 +1,6 @@
 /** The sleeps of a job, and its waits for signals. */
 
-import { asSimpulError, SimpulError } from "../../common/errors";
+import { SimpulError } from "../../common/errors";
 import { checkOptionsWithTimeout } from "../../common/options";
 import type { ReceivedSignal } from "../../tasks/message";
 import type { Scope } from "../../common/scope";
@@ -62,18 +62,6 @@ export class Waits {
     }
   }
 
-  /** For a job that has returned. Only one that receives signals pays a request for those of its last run. */
-  async warnOfUnreadSignals(): Promise<void> {
-    const { journal, log, pitfalls, run } = this.steps;
-    let { signalNames } = journal;
-    try {
-      if (this.signalQueues.isUsed) signalNames = await journal.readSignalNames();
-    } catch (error) {
-      pitfalls.onSignalCheckFailed(asSimpulError(error));
-    }
-    this.signalQueues.warnOfUnread(log, run.owner.label, journal, signalNames);
-  }
-
   private async awaitSignal(
     name: string,
     signals: string[] | undefined,
@@ -81,7 +69,6 @@ export class Waits {
     queue?: string,
   ): Promise<ReceivedSignal> {
     const duration_ms = timeoutMs === Infinity ? undefined : durationMs(timeoutMs);
-    this.signalQueues.onWait(name, signals);
     const wait = this.joinWait({ name, kind: "wait", signals, duration_ms });
     const { state, signal = name } = await this.lostReceives.watch(wait, queue);
     if (state === "received") {

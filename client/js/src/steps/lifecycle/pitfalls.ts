@@ -26,11 +26,6 @@ export class Pitfalls {
     this.cancellation = this.owner.interruption;
   }
 
-  onSignalCheckFailed(error: SimpulError): void {
-    // After a final refusal, the job has settled its delivery itself, or the ack reports the loss.
-    if (error.retry !== "no") this.warn("signal check", `could not check for unreceived signals: ${error.message}`);
-  }
-
   onTimeoutMissed(name: string): void {
     this.warn(
       "missed timeout",

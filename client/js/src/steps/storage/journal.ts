@@ -45,7 +45,6 @@ const STEP_BYTES_MAX = 256 * 1024;
 const BATCH_STEPS_MAX = 101;
 const BATCH_BYTES_MAX = 256 * 1024;
 const RETRY_DELAY_MS = 500;
-const LAST_READ_MS = 5_000;
 const KIND_OF_STATE: Record<Step["state"], StepKind> = {
   done: "step",
   sleeping: "sleep",
@@ -186,21 +185,6 @@ export class Journal {
   releaseName(name: string): void {
     this.usedNames.delete(name.toWellFormed());
     this.allNames.delete(name.toWellFormed());
-  }
-
-  get signalNames(): string[] {
-    return [...this.signals.keys()];
-  }
-
-  /** Includes the signals that have come during this run. */
-  async readSignalNames(): Promise<string[]> {
-    const options = { timeoutMs: LAST_READ_MS, failFast: true };
-    const { signals } = await this.requests.post(
-      "/queue/steps",
-      { receipt: this.owner.message.receipt, scoped: true },
-      options,
-    );
-    return signals.map(({ name }) => name);
   }
 
   signalData(name: string): unknown {

@@ -147,7 +147,7 @@ async def test_cleanups_keep_the_ordering_key_during_the_wind_down_of_a_restart(
     first = await job.take("t")
     assert await job.skipped("t", restart=True) == []
     await first.send(end)
-    assert await job.drain() == ["second", "next", 0]
+    assert await job.drain() == ["second", 0, "next"]
     await job.ask("/queue/purge", topic="t", state="dead")
     assert await job.leaves_nothing()
 
