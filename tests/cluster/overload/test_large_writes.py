@@ -1,25 +1,61 @@
 """With TLS and slow fsyncs, Redis takes seconds to read a large call. That must not hold up the other calls."""
 
+import asyncio
 import sys
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
+from typing import Any
 
 import pytest
+import redis
 
 from simpul_server.error_registry import StoreNearlyFull
+from simpul_server.settings import redis_url
+from simpul_server.store.connection.dial import dial
+from simpul_server.store.connection.incarnation import Incarnation
+from simpul_server.store.connection.large_writes import LargeWrites
 from simpul_server.store.connection.memory_limit import MemoryLimit
 from simpul_server.tls import private_authority
 from tests.harness.metrics import metric
 from tests.harness.redis.redis_servers import ask
-from tests.harness.redis.simulated_disk import DiskServer, cut_power
-from tests.harness.support import OWN_FLAVOUR, NodeProcess, cluster, free_port, wait_until
+from tests.harness.redis.replication_group import PATIENT, ReplicationGroup
+from tests.harness.redis.simulated_disk import DiskMember, DiskServer, cut_power
+from tests.harness.support import DEADLINE_S, OWN_FLAVOUR, NodeProcess, cluster, free_port, wait_until
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="the simulated disk needs Linux")
 
 LARGE = "x" * 1_000_000
+
+
+def tls_options(folder: Path) -> tuple[str, ...]:
+    private_authority.make_for(["127.0.0.1"], folder, *private_authority.authority_in(folder), "redis")
+    files = {"cert": "redis.pem", "key": "redis-key.pem", "ca-cert": "ca.pem"}
+    words = (word for kind, name in files.items() for word in (f"--tls-{kind}-file", str(folder / name)))
+    return (*words, "--tls-auth-clients", "no", "--tls-replication", "yes")
+
+
+class TlsMember(DiskMember):
+    def command(self, *options: str) -> list[str]:
+        return super().command(*options, "--port", "0", "--tls-port", str(self.port))
+
+    def client(self, **options: Any) -> redis.Redis:
+        return super().client(ssl=True, ssl_cert_reqs="none", **options)
+
+
+@contextmanager
+def tls_group(folder: Path) -> Iterator[tuple[ReplicationGroup, str]]:
+    """Also yields its URL."""
+    options = ("--appendfsync", "always", *tls_options(folder))
+    servers = [TlsMember(folder / f"redis{number}", OWN_FLAVOUR, *options) for number in range(3)]
+    try:
+        group = ReplicationGroup([server.start() for server in servers])
+        yield group, f"{group.url.replace('redis+', 'rediss+')}?ssl_ca_certs={folder}/ca.pem"
+    finally:
+        cut_power(*servers)
 
 
 @pytest.fixture
@@ -29,11 +65,7 @@ def tls_port() -> int:
 
 @pytest.fixture
 def server(tmp_path: Path, tls_port: int) -> Iterator[DiskServer]:
-    private_authority.make_for(["127.0.0.1"], tmp_path, *private_authority.authority_in(tmp_path), "redis")
-    options = (
-        *("--appendonly", "yes", "--appendfsync", "always", "--tls-port", str(tls_port), "--tls-auth-clients", "no"),
-        *("--tls-cert-file", str(tmp_path / "redis.pem"), "--tls-key-file", str(tmp_path / "redis-key.pem")),
-    )
+    options = ("--appendonly", "yes", "--appendfsync", "always", "--tls-port", str(tls_port), *tls_options(tmp_path))
     server = DiskServer(tmp_path / "redis", OWN_FLAVOUR, *options)
     server.start()
     yield server
@@ -102,6 +134,34 @@ def test_lock_calls_overtake_a_large_write_that_redis_is_still_reading(
     written = server.append_only_file.read_bytes()
     lock_position, large_position = written.index(b"overtaking"), written.index(LARGE[:1000].encode())
     assert lock_position < large_position
+
+
+def test_large_write_in_a_group_is_acknowledged_only_when_the_replicas_have_it(tmp_path: Path) -> None:
+    with tls_group(tmp_path) as (group, url), cluster(tmp_path, url, 1, **PATIENT) as (node,):
+        primary, *replicas = group.wait_until_in_sync(node)
+        node.ok("/cache/put", key="confirmed", value=LARGE)
+        assert large_connections(primary)
+        assert all(LARGE.encode() in replica.append_only_file.read_bytes() for replica in replicas)
+
+        for replica in replicas:
+            replica.pause()
+        unconfirmed = node.post("/cache/put", {"key": "unconfirmed", "value": LARGE})
+        assert unconfirmed.json.get("code") in ("outcome_unknown", "store_too_few_replicas")
+
+
+def test_connection_for_large_writes_is_not_used_if_it_reaches_another_process(server: DiskServer) -> None:
+    url = redis_url.parse(server.url)
+    open_line = partial(dial, url.server(url.seeds[0]), client_name="test", timeout_s=DEADLINE_S)
+    info = server.kept_client().info()
+
+    async def connects_to(run_id: str) -> bool:
+        expected = Incarnation(run_id, info["master_replid"], "", "master", "", loading=False)
+        large = LargeWrites(open_line, expected, address="redis", in_flight_max=9, timeout_s=DEADLINE_S, held_s_max=1)
+        connection = await large.connection()
+        large.close("the test is over")
+        return connection is not None
+
+    assert (asyncio.run(connects_to(info["run_id"])), asyncio.run(connects_to("another"))) == (True, False)
 
 
 def test_large_write_reconnects_after_its_connection_alone_was_closed(server: DiskServer, node: NodeProcess) -> None:
