@@ -10,7 +10,14 @@ from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.decisions.status import inspection
 from simpul_server.decisions.status.inspection import PartitionKeys, PartitionsView
-from simpul_server.error_registry import ClockAhead, FenceMissing, LocksHeldBack, NoDelegation, OutcomeUnknown
+from simpul_server.error_registry import (
+    ClockAhead,
+    FenceMissing,
+    LocksHeldBack,
+    NoDelegation,
+    OutcomeUnknown,
+    StoreOutOfMemory,
+)
 from simpul_server.errors import SimpulError
 from simpul_server.keys import COUNTER_BITS, PARTITIONS
 from simpul_server.runtime.clock import steady_s
@@ -66,6 +73,8 @@ class _Probe(NamedTuple):
     """The partitions whose counter of fencing tokens is missing or went back. They grant no locks."""
     lost_versions: tuple[int, ...] = ()
     """The partitions whose counter of cache versions is lost. They store no values."""
+    lack_of_memory: SimpulError | None = None
+    """Refuses only new data. Short leases, consumers and reads work even above `maxmemory`."""
 
 
 class ProbedHealth:
@@ -89,7 +98,7 @@ async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     if unfenced := _refusal_for_lost(authority, _astray(shown)):
         refusals.append((unfenced, len(shown.astray)))
     store, concerned = max(refusals, key=lambda refusal: refusal[1], default=(None, 0))
-    full = [link.memory.refusal for link in primaries.table if link.memory.refusal is not None]
+    full = [probe.lack_of_memory for probe in probes if probe.lack_of_memory for _ in range(probe.partitions)]
     storing, concerned_of_storing = (store, concerned) if store or not full else (full[0], len(full))
     locks = store or _refusal_of_locks(authority, probes, shown)
     caches = _refusal_for_lost(authority, [number for probe in probes for number in probe.lost_versions])
@@ -124,6 +133,7 @@ async def _probe(link: Link, primaries: Primaries, authority: Authority) -> _Pro
     partitions = primaries.partitions_of(link)
     keys: dict[int, PartitionKeys] = {}
     refusal = link.barrier.refusal if link.barrier else None
+    lack_of_memory = link.memory.refusal
     if not link.is_up:
         return _Probe(link.refusal, len(partitions), keys)
     # These are captured before Redis is read, because a token that is issued in between is higher than the counter.
@@ -135,7 +145,10 @@ async def _probe(link: Link, primaries: Primaries, authority: Authority) -> _Pro
             if partitions:
                 await authority.fence_scripts.try_write(link, partitions[0], authority.fence.text)
     except Refused as refused:
-        refusal = refused.error
+        if isinstance(refused.error, StoreOutOfMemory):
+            lack_of_memory = refused.error
+        else:
+            refusal = refused.error
     except SimpulError as error:
         refusal = error
     except TimeoutError:
@@ -143,7 +156,7 @@ async def _probe(link: Link, primaries: Primaries, authority: Authority) -> _Pro
     first_version = generation << COUNTER_BITS
     lost_tokens = tuple(number for number, found in keys.items() if found.next_token <= floors.get(number, 0))
     lost_versions = tuple(number for number, found in keys.items() if found.last_version < first_version)
-    return _Probe(refusal, len(partitions), keys, lost_tokens, lost_versions)
+    return _Probe(refusal, len(partitions), keys, lost_tokens, lost_versions, lack_of_memory)
 
 
 def _refusal_of_locks(authority: Authority, probes: list[_Probe], shown: PartitionsView) -> SimpulError | None:

@@ -109,6 +109,8 @@ def test_a_full_redis_refuses_writes_with_503_and_still_serves_reads(tmp_path: P
             assert node.post("/lock/acquire", {"resource": "r", "owner": "o"}).status == 200, "a short lease passes"
             full = node.post("/queue/settings", {"topic": "t", "concurrency": 1})
             assert (full.status, full.json["code"]) == (503, "store_out_of_memory")
+            assert [fault["concerns"] for fault in node.get("/cluster").json["wrong"]] == [["queues", "caches"]]
+            assert [node.get(f"/readyz?part={part}").status for part in ("locks", "queues")] == [200, 503]
             assert node.post("/cache/get", {"key": "k", "consistency": "strong"}).json["value"] == 1
             assert node.get("/queues").json["topics"] == [], "topics can be listed while Redis is full"
             removed = [node.post("/cache/invalidate", {"prefix": prefix, "all": True}).json for prefix in ("[k]", "k")]
