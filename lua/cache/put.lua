@@ -38,6 +38,7 @@ if ARGV.if_version ~= "" then
     return { VERSION_MISMATCH, other_version }
   end
 end
+counter = counter and counter + 0 -- converted once, for both checks
 if CounterLoss.is_lost(counter, ARGV.fence) then
   -- Redis has lost data. As after a lost fence, the node has the leader repair the partition, and then calls again.
   return { FENCE_MISSING }
@@ -51,7 +52,7 @@ end
 local version, numeral = redis.call("INCR", KEYS.versions), redis.call("GET", KEYS.versions)
 local entry = numeral .. Entry.value_prefix .. ARGV.value
 Entry.write(KEYS.entry, numeral, entry, ARGV.ttl_ms, ARGV.channel)
-if ARGV.fingerprint == "" then
-  return version -- a bare number is short for { OK, version }
+if ARGV.fingerprint ~= "" then
+  Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, version)
 end
-return Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, version })
+return version -- a bare number is short for { OK, version }

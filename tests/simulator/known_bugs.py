@@ -303,9 +303,8 @@ def _first_progress() -> None:
 def _counts_again() -> None:
     replace_in_lua(
         {
-            "cache/increment": lambda source: source.replace(
-                " or Idempotency.find_outcome(", " or false and Idempotency.find_outcome("
-            )
+            "cache/increment": text("= Idempotency.find_outcome(", "= false and Idempotency.find_outcome("),
+            "cache/increment_combined": text("or Idempotency.find_outcome(", "or false and Idempotency.find_outcome("),
         }
     )
 
@@ -322,9 +321,9 @@ def _parts_retried() -> None:
 def _first_fence() -> None:
     replace_in_lua(
         {
-            "cache/put_combined": text(
-                "for index = 0, last_index do\n  local partition_fence", "for index = 0, 0 do\n  local partition_fence"
-            )
+            "cache/lib/combined_writes": lambda source: source.replace(
+                "if installed ~= fence", "if number == 1 and installed ~= fence"
+            ).replace("if not counter or counter - first_count < 0", "if number == 1 and not counter")
         }
     )
 

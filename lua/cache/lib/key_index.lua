@@ -25,7 +25,7 @@ end
 
 -- Adds a new cache key to the index, if there is an index. Call this before the write, because it skips a key that exists.
 function KeyIndex.keep_name(counter, names, entry)
-  if KeyIndex.are_names_kept(counter) and redis.call("EXISTS", entry) == 0 then
+  if KeyIndex.are_names_kept(counter) and redis.call("EXISTS", entry) == 0 then -- rare
     redis.call("ZADD", names, 0, KeyIndex.name_of(entry, names))
   end
 end

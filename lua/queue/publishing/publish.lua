@@ -68,7 +68,7 @@ if may_be_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
       WaitingConsumers.wake(Queue.with_settings(KEYS.queue, packed_settings, now_digits + 0))
     end
     if ARGV.fingerprint ~= "" then
-      Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, stored })
+      Idempotency.keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, stored)
     end
     return stored -- a bare number is short for { OK, stored }
   end

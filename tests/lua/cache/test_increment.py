@@ -64,3 +64,26 @@ def test_increment_notifies_near_caches_and_tags_the_value(run: Runner) -> None:
         version = increment(run).fields[0]
     assert messages == [b"%d %s" % (version, run.key("entry", "a"))]
     assert run.call("cache.begin_tag_removal", "a", max=9).fields == [1, b"a"]
+
+
+@pytest.mark.parametrize("value", [b"1 2", b"12a", b"-", b"1e3", b"--1", b'"1 2"'])
+def test_value_that_only_begins_or_ends_like_an_integer_is_refused(run: Runner, value: bytes) -> None:
+    run.put("a", value)
+    assert run.call("cache.increment", "a", by=1) == ("value_not_integer", [])
+
+
+@pytest.mark.parametrize("total", [0, 2**31 - 1, 2**31, -(2**31) - 1, 10**14 + 1, 2**53 - 1])
+def test_sum_is_stored_with_all_its_digits(run: Runner, total: int) -> None:
+    run.put("a", b"%d" % (total - 1))
+    assert run.call("cache.increment", "a", by=1).fields[1] == b"%d" % total
+
+
+def test_increment_without_tags_keeps_a_lifetime_but_not_that_of_a_stale_value_or_a_lease(run: Runner) -> None:
+    run.put("fresh", b"1", 60_000)
+    run.put_with_options("stale", b"1", 1_000, stale_ms=60_000)
+    run.granted_fill("leased", fill_ms=60_000)
+    run.pass_time(2_000)
+    keys = ("fresh", "stale", "leased")
+    assert [run.call("cache.increment", key, by=1).fields[1] for key in keys] == [b"2", b"1", b"1"]
+    fresh_ms, *others_ms = (run.redis.pttl(run.key("entry", key)) for key in keys)
+    assert (0 < fresh_ms <= 58_000, others_ms) == (True, [-1, -1])
