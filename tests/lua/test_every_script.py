@@ -14,6 +14,7 @@ for _name, _script in bundle.shipped().scripts.items():
     if {"versions", "entry_versions"} & {key.name for key in _script.keys} and _name not in FENCES:
         COUNTING.append(_name)
 """They give out tokens or versions, or say what is stale by them."""
+COUNTING.remove("cache.get_copies_across")  # it leaves such a partition to cache.get, which reports the loss
 LEASES_AT = {
     "lock.acquire": (1,),
     "lock.wait": (1,),
