@@ -257,10 +257,12 @@ class Run:
         return has_waited
 
     def _must_outwait_time_limit(self, late: list[Activity]) -> bool:
-        """A thread cannot be stopped, and a cleanup must not overtake it. The limit is extended only once."""
+        """A thread cannot be stopped, and neither a cleanup nor the next job of its ordering key may overtake it. The
+        limit is extended only once.
+        """
         if self._has_extended_time_limit or all(step.task is not None for step in late):
             return False
-        return self.attempt.is_in_saga or self.attempt.cleanup_of is not None
+        return self.attempt.is_in_saga or self.attempt.cleanup_of is not None or bool(self.attempt.message.key)
 
     @property
     def _is_out_of_time(self) -> bool:

@@ -60,6 +60,8 @@ class BulkPool(HandlerPool):
         """The messages of failed calls. Each runs alone, before any gathered message."""
         self._calls: dict[Delivery, deque[Delivery]] = {}
         """The calls in the wrapped pool, each with the queue that its messages came from."""
+        self._abandoned: set[Delivery] = set()
+        """Those of `_calls` that have exceeded their time limit, and have no slot any more."""
         self._grouping_headers: list[str] = []
         self._linger_until: float | None = None
         """None until a slot is free for the gathered messages."""
@@ -109,7 +111,7 @@ class BulkPool(HandlerPool):
             self._linger_until = None
 
     def _has_free_slot(self) -> bool:
-        return not self._is_closed and len(self._calls) < self._pool.concurrency
+        return not self._is_closed and len(self._calls) - len(self._abandoned) < self._pool.concurrency
 
     def _may_linger(self) -> bool:
         """A message with an ordering key never lingers, because it holds back the next message of that key. Nor does a
@@ -141,6 +143,7 @@ class BulkPool(HandlerPool):
         if call not in self._calls:
             return  # `give_up` has reported it
         del self._calls[call]
+        self._abandoned.discard(call)
         call.state = "ended"
         reruns = []
         for member in call.members:
@@ -173,8 +176,10 @@ class BulkPool(HandlerPool):
                 self._worker.topic.name,
             )
 
-    def abandoned(self, call: Delivery, failure: Failure, thread_ended: asyncio.Event) -> None:
-        self.give_up(call, failure)
+    def abandoned(self, call: Delivery, ended: asyncio.Event, report: Callable[[], None]) -> None:
+        self._abandoned.add(call)
+        self._check_soon()
+        self.owner.abandoned(call, ended, report)
 
     def skipped(self, call: Delivery) -> None:
         del self._calls[call]

@@ -56,6 +56,10 @@ class Delivery(Attempt):
         return steady_s() < self.may_wait_until and not self.is_past_budget and not self.has_missed_pause
 
     @property
+    def has_ordering_key(self) -> bool:
+        return any(member.message.key for member in self.members or (self,))
+
+    @property
     def has_missed_pause(self) -> bool:
         """Whether it was requested before a job of this worker paused its key. Only the cluster knows if it may run."""
         return self.paused_keys is not None and self.paused_keys.has_missed_pause(self.message.key, self.requested_at)

@@ -138,8 +138,11 @@ export class OpenScopes {
       await waitAtMost(this.run.unwindMs, phase.changed.until(areReleased));
   }
 
-  /** Code may ignore its signal. In a saga the worker keeps the delivery meanwhile, because its end starts cleanups. */
-  async outlastWorkOfSaga(functionWork: Promise<unknown> | undefined): Promise<void> {
+  /**
+   * Code may ignore its signal. The worker keeps the delivery meanwhile if its end would start cleanups, or the next job
+   * of its ordering key.
+   */
+  async outlastLateWork(functionWork: Promise<unknown> | undefined): Promise<void> {
     const { root } = this;
     const { owner } = this.run;
     const since = this.leftBehindAt ?? now();
@@ -152,9 +155,11 @@ export class OpenScopes {
     const hasDelivery = () => !owner.interruption || isPostponed || KEEP_DELIVERY.includes(owner.interruption.code);
     const hasSteps = () => [...root.open].some((scope) => isStepOrAttempt(scope) && !scope.isBlocked);
     const isOver = () => !hasDelivery() || !(hasSteps() || (isInFunction && !isPostponed && !root.isBlocked));
-    if (isOver() || !(await this.mayPrecedeCleanup())) return;
+    const keepsKey = owner.hasOrderingKey && this.leftBehindAt !== undefined;
+    if (isOver() || !(keepsKey || (await this.mayPrecedeCleanup()))) return;
+    if (keepsKey) owner.freeSlot(); // or one key that hangs would stall all others
     await waitAtMost(Math.max(since + this.run.stepWaitMs - now(), 0), root.changed.until(isOver));
-    if (!isOver()) this.warnOfLateWork();
+    if (!isOver()) this.warnOfLateWork(keepsKey ? "beside the next job of its ordering key" : "after a cleanup");
   }
 
   /**
@@ -168,7 +173,7 @@ export class OpenScopes {
     while (!isOver() && now() < endsAt()) await this.untilChanged(Math.min(endsAt(), dueAt));
     if (!isOver() && this.attemptTimedOutAt !== undefined) {
       this.attemptTimedOutAt = undefined;
-      this.warnOfLateWork();
+      this.warnOfLateWork("after a cleanup");
     }
     return true;
   }
@@ -177,10 +182,10 @@ export class OpenScopes {
     return this.run.hasCleanup || (await this.run.owner.mayPrecedeCleanup());
   }
 
-  private warnOfLateWork(): void {
+  private warnOfLateWork(when: string): void {
     this.log.warn(
       `${this.run.owner.label} has waited ${Math.round(this.run.stepWaitMs / 1000)} s for code that is still running, and ends ` +
-        "without it. That code may have its effect after a cleanup. Pass the job's signal to its calls.",
+        `without it. That code may have its effect ${when}. Pass the job's signal to its calls.`,
     );
   }
 

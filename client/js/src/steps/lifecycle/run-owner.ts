@@ -46,6 +46,8 @@ export interface RunOwner {
   isInSaga: boolean;
   /** Whether a cleanup may wait for the job's end. For a child without steps, this asks the cluster. */
   mayPrecedeCleanup(): Promise<boolean>;
+  /** For a call of a bulk worker, whether any of its messages has one. */
+  readonly hasOrderingKey: boolean;
   /** Lets the worker start another job meanwhile. */
   freeSlot(): void;
   /** Resolves when the job has a slot again. `Slots.reclaim` describes the bounds. */

@@ -206,7 +206,7 @@ export class Run {
     } catch (error) {
       throw (this.owner.interruption ? undefined : this.storedFailures?.replacementFor(error)) ?? error;
     } finally {
-      if (this.scopes.hasLeftWorkBehind) await this.scopes.outlastWorkOfSaga(this.rootWork);
+      if (this.scopes.hasLeftWorkBehind) await this.scopes.outlastLateWork(this.rootWork);
       const isRequeued = !isDone && (!this.suspension || this.suspension.postponeMs !== undefined);
       if (this.sent && isRequeued) await this.sent.storeAfterFailure();
       this.sent = undefined;
