@@ -91,6 +91,9 @@ MUTATIONS: dict[str, Once] = {
     "cache.increment": lambda run, rid: run.call(
         "cache.increment", "counted", by=1, ttl_ms=0, name="counted", request_id=rid
     ),
+    "cache.increment_combined": lambda run, rid: run.increment_combined(
+        ("counted", 1, 0), ("k3", 2, 9_000), request_id=rid
+    ),
     "cache.rate_limit": lambda run, rid: run.call(
         "cache.rate_limit", "limited", limit=9, per_ms=60_000, cost=1, request_id=rid
     ),
@@ -147,6 +150,7 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.failing_queues": lambda run: run.call("queue.failing_queues", "", within_ms=1_000),
     "queue.running": lambda run: run.call("queue.running", "topic"),
     "cache.get": lambda run: run.read("k", "none"),
+    "cache.get_copies_across": lambda run: run.call("cache.get_copies_across", "k", items=[{"known": ""}], bytes_max=9),
     "cache.get_across": lambda run: run.call("cache.get_across", "k", bytes_max=9),
     "cache.get_within_budget": lambda run: run.call("cache.get_within_budget", "k", items=[{"known": ""}]),
     "cache.list_evictable": lambda run: run.call("cache.list_evictable", "", max=9),
@@ -180,6 +184,9 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "lock.renew_session": lambda run: run.renew_session(),
     "queue.renew_session": lambda run: run.call("queue.renew_session", "", session=SESSION, session_ms=SESSION_MS),
     "queue.heartbeat": heartbeat,
+    "queue.replace_schedule": lambda run: run.call(
+        "queue.replace_schedule", "topic", member="topic\0s", expected="T\nS"
+    ),
     "queue.publish_each": lambda run: run.publish_each("new", "newer", ids="ab"),
     "queue.consume_each": lambda run: run.consume_each("c1", "c2", ids="ab"),
     "queue.ack_each": lambda run: run.ack_each("m1", "m2", ids="ab"),

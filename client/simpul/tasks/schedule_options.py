@@ -9,13 +9,7 @@ from simpul.common.arguments.function_checks import signature_of
 from simpul.common.payload import decode
 from simpul.common.warn_once import warn_once
 from simpul.tasks.functions import TaskFunction, decode_task_call
-
-TASK_MARK = {"declared-by": "task"}
-"""The header that distinguishes the schedules of tasks from those of `Topic.schedule`."""
-
-
-def is_declared_by_task(stored: Schedule) -> bool:
-    return TASK_MARK.items() <= _headers_of(stored).items()
+from simpul.tasks.task_mark import TASK_MARK, has_task_mark
 
 
 def with_stored_options(declared: ScheduleRequest, stored: Schedule, task: TaskFunction) -> ScheduleRequest:
@@ -37,7 +31,7 @@ def with_stored_options(declared: ScheduleRequest, stored: Schedule, task: TaskF
         request.data, request.notes = stored.data, stored.notes
     headers = {name: text for name, text in (declared.headers or {}).items() if name not in TASK_MARK}
     has_own_headers = bool(_headers_of(stored).keys() - headers.keys())
-    if not is_declared_by_task(stored) and (has_own_headers or _task_options_missing(stored, declared)):
+    if not has_task_mark(_headers_of(stored)) and (has_own_headers or _task_options_missing(stored, declared)):
         request.headers = _headers_of(stored) | headers or None
         request.coalesce = declared.coalesce or stored.coalesce
         request.missed = declared.missed or stored.missed

@@ -30,7 +30,7 @@ from simpul.transport.real_node_guard import redirected_to
 _TOPICS = frozenset({"topic", "to", "children_topic", "dead_letter_topic", "publisher_topic", "waiter_topic"})
 _NAMES = frozenset({"resource", "prefix", "tag"})
 _LISTS = frozenset({"resources", "tags", "topics"})
-_ITEMS = frozenset({"operations", "items", "known", "task_reports", "unapplied_settings"})
+_ITEMS = frozenset({"operations", "items", "known", "registered_tasks", "task_reports", "unapplied_settings"})
 _NULL = msgspec.Raw(b"null")
 _KEYS_AT_ONCE = 1000
 _REMOVAL_S = 5.0

@@ -14,7 +14,8 @@ from simpul.error import SimpulError
 from simpul.queue import schedules
 from simpul.queue.cron import normalised
 from simpul.tasks.functions import TaskCall, TaskFunction, TaskTable, decode_task_call
-from simpul.tasks.schedule_options import TASK_MARK, is_declared_by_task, warn_of_missing_options, with_stored_options
+from simpul.tasks.schedule_options import warn_of_missing_options, with_stored_options
+from simpul.tasks.task_mark import TASK_MARK
 from simpul.transport.call import Flow
 from simpul.transport.flow_driver import Sleep
 from simpul.worker.registration import RegisteredWorker
@@ -147,7 +148,7 @@ def _times(schedule: api_types.Schedule | api_types.ScheduleRequest) -> str:
 
 
 def warn_of_leftovers(worker: RegisteredWorker) -> Flow[None]:
-    """Removes nothing: during a deploy, the schedule may belong to a newer worker."""
+    """Warns of schedules that call no task of this worker. They stay, because a newer worker may have the task."""
     # The schedules of a topic with subscriptions may be meant for another subscription.
     if not isinstance(worker.handler, TaskTable) or worker.topic.subscription is not None:
         return
@@ -168,9 +169,6 @@ def _problem_of(schedule: api_types.Schedule, table: TaskTable) -> str | None:
         name = decode_task_call(schedule.data).task
     except ValueError:
         return "its message calls no task"
-    task = table.tasks.get(name)
-    if task is None and table.fallback is None:
+    if name not in table.tasks and table.fallback is None:
         return f"this worker has no task {name!r}"
-    if is_declared_by_task(schedule) and not (task and task.schedule):
-        return f"the task {name!r} no longer declares it. To keep it, declare it with topic.schedule()"
     return None

@@ -17,7 +17,7 @@ VERBS = {
     "lock:force": "end the holds of other owners",
     "queue:read": "see topics, their settings, schedules and messages",
     "queue:publish": "publish messages, and schedule them",
-    "queue:consume": "consume, acknowledge and requeue messages",
+    "queue:consume": "consume, acknowledge and requeue messages; declare rates and concurrency",
     "queue:manage": "change, pause, purge and delete topics, and move their messages",
     "cache:read": "read values",
     "cache:write": "store, remove and read values; use, correct and reset rate limits",
@@ -150,6 +150,8 @@ class Need(NamedTuple):
     """The request field with the name, names or prefix to check. It is empty for a permission on the cluster."""
     when: str = ""
     """The permission is needed only if this field is given."""
+    unless: str = ""
+    """If this field is given, the operation checks the permissions itself."""
 
 
 class NeedOfEach(NamedTuple):
@@ -177,7 +179,7 @@ Check = Callable[[Access, Any], None]
 
 def check_of(needs: Needs) -> Check:
     # Python unpacks plain tuples faster than named ones.
-    plain = tuple((need.verb, need.field, need.when) for need in needs if isinstance(need, Need))
+    plain = tuple((need.verb, need.field, need.when, need.unless) for need in needs if isinstance(need, Need))
     others = tuple(need for need in needs if not isinstance(need, Need))
     if not others:
         return partial(_check, plain)
@@ -194,9 +196,9 @@ def check_of(needs: Needs) -> Check:
     return check
 
 
-def _check(needs: Iterable[tuple[str, str, str]], access: Access, request: Any) -> None:
-    for verb, field, when in needs:
-        if when and not getattr(request, when):
+def _check(needs: Iterable[tuple[str, str, str, str]], access: Access, request: Any) -> None:
+    for verb, field, when, unless in needs:
+        if (when and not getattr(request, when)) or (unless and getattr(request, unless)):
             continue
         names = getattr(request, field) if field else ""
         if type(names) is str:
@@ -214,7 +216,9 @@ def describe_needs(needs: Needs) -> str:
     for need in needs:
         if isinstance(need, Need):
             about = f" for `{need.field}`" if need.field else ""
-            found.append(f"`{need.verb}`{about}" + (f" with `{need.when}`" if need.when else ""))
+            when = f" with `{need.when}`" if need.when else ""
+            unless = f" (but see `{need.unless}`)" if need.unless else ""
+            found.append(f"`{need.verb}`{about}{when}{unless}")
         elif isinstance(need, NeedOfEach):
             found.append(f"what each of `{need.field}` needs alone")
         else:

@@ -152,14 +152,13 @@ def test_worker_warns_of_leftover_schedules_with_a_command_that_removes_them(
     warnings = [message for message in caplog.messages if "still publishes" in message]
     assert [warning.partition(", but ")[2].partition(". To")[0] for warning in warnings] == [
         'this worker has no task "-it\'s renamed"',
-        "the task 'unscheduled' no longer declares it",
         "its message calls no task",
     ]
     for warning in warnings:
         command = shlex.split(warning.partition("run: simpul ")[2])
         exit_codes = [CliRunner().invoke(cli, command, env={"SIMPUL_URL": urls[0]}).exit_code for _ in range(2)]
         assert exit_codes == [0, 1]
-    assert [one.name for one in topic.schedules()] == ["kept", "manual"]
+    assert [one.name for one in topic.schedules()] == ["kept", "manual", "unscheduled"]
 
 
 async def test_declaration_outlasts_an_outage_and_an_invalid_one_is_logged(

@@ -16,10 +16,16 @@ from tests.harness.support import PATIENT, ROOT, NodeProcess, RedisServer, runni
 
 pytestmark = pytest.mark.slow
 
-NEW_SCRIPTS: set[str] = {"queue.force_redrive"}
+NEW_SCRIPTS: set[str] = {
+    "cache.get_copies_across",
+    "cache.increment_combined",
+    "queue.force_redrive",
+    "queue.replace_schedule",
+}
 """Scripts that the last release lacks. List one only if no request of that release needs it."""
 NEW_ARGUMENTS: set[tuple[str, str]] = {
     ("queue.collect_children", "skips_running"),
+    ("queue.configure", "declaration"),
     ("queue.configure_keys", "pauses"),
     ("queue.nack", "pause_key"),
     ("queue.move_in", "force"),

@@ -7,7 +7,7 @@ import type { Transport } from "../transport/transport";
 import type { Declaration, Declarations } from "./declarations";
 import type { Source } from "./source";
 
-export type Settings = Omit<Request<"/queue/settings">, keyof Source>;
+export type Settings = Omit<Request<"/queue/settings">, keyof Source | "declaration">;
 type Values = Record<string, unknown>;
 
 /** The defaults that are not null. A setting with another value was chosen by somebody. */
@@ -33,6 +33,9 @@ const REFUSABLE_PARTS: Record<string, string | undefined> = {
   overflow: "length",
 };
 
+/** The settings that a key with queue:consume may declare. */
+const CONSUMER_SETTINGS = ["rate", "key_rate", "per", "per_ms", "rate_per_s", "concurrency"];
+
 /** @internal Changes the given settings, and returns all settings. */
 export async function configure(
   transport: Transport,
@@ -43,11 +46,14 @@ export async function configure(
   const given = givenIn(settings);
   // At the same time, so that this call is sent at once and in order with the program's other calls.
   const [applied] = await Promise.all([apply(transport, source, settings), declarations.prepare()]);
-  remember(transport, declarations, source, given);
-  return applied;
+  remember(transport, declarations, source, given, false);
+  return applied.settings as Schemas["TopicSettings"]; // only the response to a declaration can lack them
 }
 
-/** @internal Like `configure`, but logs and skips what the topic's messages forbid, so that a worker can consume them. */
+/**
+ * @internal Changes the settings that differ from their last declaration. It logs and skips what the topic's messages
+ * forbid, so that a worker can consume them.
+ */
 export async function declare(
   transport: Transport,
   declarations: Declarations,
@@ -64,25 +70,46 @@ export async function declare(
   }
   const given = givenIn(allowed);
   if (given.length === 0) return;
-  const refusal = await configure(transport, declarations, source, allowed).then(() => undefined, whyInUse);
+  const send = (values: Values) => sendDeclaration(transport, source, values).then(() => undefined, whyInUse);
+  const [refusal] = await Promise.all([send(allowed), declarations.prepare()]);
+  remember(transport, declarations, source, given, true);
   if (refusal === undefined) return;
   const parts = new Map<string | undefined, Values>();
   for (const [name, value] of given) {
     parts.set(REFUSABLE_PARTS[name], { ...parts.get(REFUSABLE_PARTS[name]), [name]: value });
   }
   for (const part of parts.values()) {
-    const reason = await apply(transport, source, part).then(() => undefined, whyInUse);
+    const reason = await send(part);
     if (reason === undefined) continue;
     const names = Object.keys(part).join(" and ");
     transport.log.warn(`${source.topic} keeps its ${names} until this program restarts: ${reason}`);
   }
-  remember(transport, declarations, source, given);
+}
+
+/** If the key may not declare all settings, it declares its limits before it throws, so that no worker runs without. */
+async function sendDeclaration(transport: Transport, source: Source, values: Values, signal?: AbortSignal) {
+  try {
+    const { unapplied } = await apply(transport, source, { ...values, declaration: "apply" }, signal);
+    if (!unapplied) return;
+    transport.log.error(
+      `${source.topic} keeps the ${unapplied.join(" and ")} that an operator has chosen, although this program ` +
+        "declares another value. A key needs queue:manage to change that.",
+    );
+  } catch (error) {
+    const given = givenIn(values);
+    const limits = given.filter(([name]) => CONSUMER_SETTINGS.includes(name));
+    if (asSimpulError(error).code === "scope_missing" && limits.length > 0 && limits.length < given.length) {
+      await sendDeclaration(transport, source, Object.fromEntries(limits), signal);
+    }
+    throw error;
+  }
 }
 
 /** Whether this lowers `key_concurrency` to 1 where it could not be raised again, as an old process of a deploy would. */
 async function lowersBusyTopicToOne(transport: Transport, source: Source, settings: Settings): Promise<boolean> {
   if (settings.key_concurrency !== 1 && settings.key_concurrency !== null) return false;
-  const { settings: before, ready, delayed, inflight } = await readTopic(transport, source);
+  const { settings: before, declared, ready, delayed, inflight } = await readTopic(transport, source);
+  if (declared?.key_concurrency === settings.key_concurrency) return false; // so it changes nothing
   const keyHold = settings.key_hold === undefined ? before.key_hold : settings.key_hold;
   return before.key_concurrency !== 1 && ready + delayed + inflight > 0 && keyHold !== "while_running";
 }
@@ -95,10 +122,18 @@ function whyInUse(error: unknown): string {
 }
 
 /** Keeps settings, so that they are restored after Redis was emptied. */
-function remember(transport: Transport, declarations: Declarations, source: Source, given: [string, unknown][]): void {
+function remember(
+  transport: Transport,
+  declarations: Declarations,
+  source: Source,
+  given: [string, unknown][],
+  isDeclared: boolean,
+): void {
   const key = settingsKey(source);
   const earlier = declarations.get(key) as DeclaredSettings | undefined;
-  declarations.set(key, new DeclaredSettings(transport, source, { ...earlier?.values, ...Object.fromEntries(given) }));
+  const values = Object.fromEntries(given);
+  const declared = { ...earlier?.declared, ...(isDeclared ? values : {}) };
+  declarations.set(key, new DeclaredSettings(transport, source, { ...earlier?.values, ...values }, declared));
 }
 
 /** The key under which they are declared. */
@@ -106,15 +141,13 @@ export function settingsKey({ topic, subscription }: Source): string {
   return JSON.stringify(["settings", topic, subscription]);
 }
 
-/** Returns all settings. */
-async function apply(
+function apply(
   transport: Transport,
   source: Source,
-  settings: Settings,
+  settings: Request<"/queue/settings">,
   signal?: AbortSignal,
-): Promise<Schemas["TopicSettings"]> {
-  const request = { request_id: newRequestId(), ...settings, ...source };
-  return (await transport.post("/queue/settings", request, { signal })).settings;
+): Promise<Schemas["Configured"]> {
+  return transport.post("/queue/settings", { request_id: newRequestId(), ...settings, ...source }, { signal });
 }
 
 function givenIn(settings: Settings): [string, unknown][] {
@@ -133,6 +166,8 @@ class DeclaredSettings implements Declaration {
     private readonly transport: Transport,
     private readonly source: Source,
     readonly values: Values,
+    /** The values that came from `declare`. They are restored as a declaration. */
+    readonly declared: Values,
   ) {
     const { topic, subscription } = source;
     this.label = `the settings of ${subscription === undefined ? "" : `the subscription ${subscription} of `}${topic}`;
@@ -151,7 +186,11 @@ class DeclaredSettings implements Declaration {
       );
     });
     if (absent.length === 0) return false;
-    await apply(transport, source, Object.fromEntries(absent), signal);
-    return true;
+    const declared = absent.filter(([name, value]) => this.declared[name] === value);
+    const configured = absent.filter(([name, value]) => this.declared[name] !== value);
+    if (declared.length > 0) await sendDeclaration(transport, source, Object.fromEntries(declared), signal);
+    if (configured.length > 0) await apply(transport, source, Object.fromEntries(configured), signal);
+    const restored = await read(source);
+    return absent.some(([name]) => restored[name] !== present[name]);
   }
 }

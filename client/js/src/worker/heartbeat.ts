@@ -34,10 +34,11 @@ export async function sendHeartbeats(
 ): Promise<void> {
   const identity = { ...worker, topics: [topic], subscription, host: HOST || undefined, pid: process.pid };
   const send = async (request: Request<"/queue/heartbeat">, options: SendOptions) => {
-    const task_reports = reports.toSend(request.leaving);
+    const runs = reports.toSend(request.leaving);
+    // Tasks in TypeScript declare no schedules. Without this report, the worker would count as declaring all of them.
+    const optional = { registered_tasks: [{ topic }], task_reports: runs.length > 0 ? runs : undefined };
     try {
-      if (task_reports.length > 0)
-        return await transport.post("/queue/heartbeat", { ...request, task_reports }, options);
+      return await transport.post("/queue/heartbeat", { ...request, ...optional }, options);
     } catch (thrown) {
       if (options.signal?.aborted || !isContentRefused(asSimpulError(thrown).status)) throw thrown;
     }

@@ -14,9 +14,10 @@ from typing import Any
 
 import msgspec
 
-from simpul.api_types import HEARTBEAT_TOPICS_MAX, DeclaredSetting, HeartbeatRequest
+from simpul.api_types import HEARTBEAT_TOPICS_MAX, DeclaredSetting, HeartbeatRequest, RegisteredTasks
 from simpul.common.seconds import to_ms
 from simpul.error import NoAnswer, SimpulError
+from simpul.tasks.functions import TaskTable
 from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Reply, call
 from simpul.worker.registration import RegisteredWorker
 from simpul.worker.reporting.health import Health
@@ -82,8 +83,8 @@ class Heartbeat:
     async def _call(
         self, request: Callable[..., Call], optional: dict[str, list[Any]], timeout_s: float | None = None
     ) -> Reply:
-        """Drops the `optional` fields from the last on while the request is refused. A firewall may refuse them, and
-        a declared value may be invalid."""
+        """Drops `optional` fields while the request is refused: the one that the error names, or else the last. A
+        firewall may refuse them, and a declared value may be invalid."""
         fields = {name: value for name, value in optional.items() if value}
         while True:
             try:
@@ -91,10 +92,8 @@ class Heartbeat:
             except SimpulError as error:
                 if not fields or not is_content_refused(error):
                     raise
-                is_setting_refused = "unapplied_settings" in fields and "unapplied_settings" in error.fields.get(
-                    "field", ""
-                )
-                del fields["unapplied_settings" if is_setting_refused else next(reversed(fields))]
+                named = [name for name in fields if name in error.fields.get("field", "")]
+                del fields[(named or list(fields))[-1]]
 
     async def _send(self, name: str, known: list[dict[str, str]], details: dict[str, Any]) -> _HeartbeatResponse:
         declared = self._client._declared
@@ -109,7 +108,13 @@ class Heartbeat:
             for queue in queues
             for setting, value in declared.unapplied.get(queue, {}).items()
         ]
-        reply = await self._call(request, {"unapplied_settings": unapplied, "task_reports": reports})
+        tasks = [_registered_tasks(worker) for worker in self.workers]
+        optional: dict[str, list[Any]] = {
+            "unapplied_settings": unapplied,
+            "registered_tasks": tasks,
+            "task_reports": reports,
+        }
+        reply = await self._call(request, optional)
         self.reports.forget_sent()
         return msgspec.json.decode(reply.body, type=_HeartbeatResponse)
 
@@ -137,6 +142,16 @@ class Heartbeat:
                 # A node that is stopping responds immediately.
                 await asyncio.sleep(_PAUSE_S / 10)
             known = cancelling
+
+
+def _registered_tasks(worker: RegisteredWorker) -> RegisteredTasks:
+    """From these, the cluster learns that a task no longer declares its schedule."""
+    tasks = list(worker.handler.tasks.values()) if isinstance(worker.handler, TaskTable) else []
+    return RegisteredTasks(
+        topic=worker.topic.name,
+        scheduled=[task.name for task in tasks if task.schedule] or None,
+        unscheduled=[task.name for task in tasks if not task.schedule] or None,
+    )
 
 
 def heartbeats_for(client: Sender, workers: Sequence[RegisteredWorker], health: Health) -> Iterator[Heartbeat]:

@@ -10,22 +10,19 @@ from msgspec import Meta
 from simpul_server.api.caller import Caller
 from simpul_server.api.read import read
 from simpul_server.api.scope import NeedOfList
-from simpul_server.keys import Partition
-from simpul_server.limits import NAME_BYTES_MAX, PARTITION_WORKERS_MAX, WORKER_LIST_DEFAULT, WORKER_LIST_MAX
+from simpul_server.limits import NAME_BYTES_MAX, WORKER_LIST_DEFAULT, WORKER_LIST_MAX
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.jobs.heartbeat import About
+from simpul_server.queue.jobs.worker_entries import decode_about, pages_of_workers
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.scripts.multi_call_requests import few_at_a_time
 from simpul_server.store.scripts.script_call import Script
-from simpul_server.store.scripts.script_reply import Record, Reply
+from simpul_server.store.scripts.script_reply import Record
 
-WORKERS = Script("queue.workers")
 RUNNING = Script("queue.running")
 _PARTITIONS_AT_ONCE = 16
 _QUEUES_AT_ONCE = 2
 """Few, because Redis runs calls that arrive together without a pause."""
-_about = msgspec.json.Decoder(About).decode
 
 
 class ListWorkersRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -118,7 +115,9 @@ _EXAMPLE = ListedWorker(
 async def list_workers(queues: QueueContext, request: ListWorkersRequest, caller: Caller) -> WorkerList:
     """Workers that send heartbeats, with their topics and the messages that they are running."""
     partitions = [queues.topics.get(request.topic).partition] if request.topic else queues.partitions
-    read_all = await few_at_a_time((_pages(queues, partition) for partition in partitions), _PARTITIONS_AT_ONCE)
+    read_all = await few_at_a_time(
+        (pages_of_workers(queues, partition) for partition in partitions), _PARTITIONS_AT_ONCE
+    )
     by_name, turn = defaultdict[str, dict[str, Record]](dict), TimeSlice()
     for pages in read_all:
         for page in pages:
@@ -141,15 +140,8 @@ async def list_workers(queues: QueueContext, request: ListWorkersRequest, caller
     return WorkerList([*workers.values()], names[-1] if len(by_name) > len(names) else None, read_all[0][0].now_ms)
 
 
-async def _pages(queues: QueueContext, partition: Partition) -> list[Reply]:
-    pages: list[Reply] = [await queues.scripts.call(WORKERS, partition)]
-    while pages[-1].cursor and len(pages) < PARTITION_WORKERS_MAX:
-        pages.append(await queues.scripts.call(WORKERS, partition, cursor=pages[-1].cursor))
-    return pages
-
-
 def _add(workers: dict[tuple[str, str | None], ListedWorker], name: str, topic: Topic, listed: Record) -> None:
-    about = _about(listed.about)
+    about = decode_about(listed.about)
     new = ListedWorker(name, about.host, about.pid, about.concurrency, topic.subscription, [], listed.started_ms, 0, [])
     worker = workers.setdefault((name, topic.subscription), new)
     worker.topics.append(topic.name)

@@ -25,6 +25,10 @@ class Spec(msgspec.Struct, frozen=True, omit_defaults=True):
     data: str
     """The payload with its notes (see queue/notes.py)."""
     coalesce: bool = False
+    undeclared_since_ms: int = 0
+    """Since when workers have had the schedule's task without declaring it (see queue/jobs/undeclared_schedules.py)."""
+    checked_ms: int = 0
+    """When that was last checked."""
 
 
 _times_of = msgspec.json.Decoder(Times).decode
@@ -43,6 +47,12 @@ def parse(stored: bytes) -> tuple[Times, Spec]:
     """Times and message of a stored schedule. Raises ValueError if another release wrote it in a different format."""
     times, _, spec = stored.partition(b"\n")
     return _times_of(times), _spec_of(spec)
+
+
+def with_spec(stored: bytes, spec: Spec) -> bytes:
+    """A stored schedule with the same times and another specification."""
+    times, _, _ = stored.partition(b"\n")
+    return times + b"\n" + _encode(spec)
 
 
 def member_of(topic: str, name: str) -> bytes:
