@@ -101,7 +101,7 @@ def test_refused_first_choice_lists_the_running_primary_as_overwritten(tmp_path,
 
 
 def test_leader_takes_in_no_server_that_only_its_own_url_names(tmp_path, group):
-    stranger = GroupMember(tmp_path / "stranger")
+    stranger = GroupMember(tmp_path / "stranger", group.servers[0].flavour)
     with cluster(tmp_path, group.url, **PATIENT) as nodes, ExitStack() as cleanup:
         cleanup.callback(stranger.kill)
         stranger.start()

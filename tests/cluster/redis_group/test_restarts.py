@@ -162,7 +162,7 @@ def test_new_nodes_change_no_role_until_they_adopt_the_cluster_that_owns_the_gro
 
 
 def test_replica_outside_the_group_does_not_let_a_stale_server_win(group, node, tmp_path):
-    outsider = GroupMember(tmp_path / "outsider")
+    outsider = GroupMember(tmp_path / "outsider", group.servers[0].flavour)
     primary, replica, _ = group.wait_until_in_sync(node)
     outsider.start_option = ("--replicaof", "127.0.0.1", str(primary.port))
     outsider.start()

@@ -26,6 +26,7 @@ class GroupMember(RedisServer):
 
     def __init__(self, folder: Path, flavour: str = DEFAULT_FLAVOUR, *options: str) -> None:
         super().__init__(folder, flavour, *SETTINGS, *options)
+        self.flavour = flavour
         self.address = f"127.0.0.1:{self.port}"
         self.start_option: Sequence[str] = UNASSIGNED
 
