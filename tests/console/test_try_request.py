@@ -12,26 +12,16 @@ from simpul_server.api.read import EventStream
 from simpul_server.api.response_guarantees import READ, SHOWN
 from simpul_server.catalog import OPERATIONS, READS
 from tests.console.helpers import BIG, WINDOW
-from tests.harness.manual_pages import page as read_page
-from tests.harness.network.nginx import CONF, nginx_before
-from tests.harness.support import cluster, redis_server
+from tests.console.prefixed_proxy import SECRET, prefixed_proxy
 
 pytestmark = pytest.mark.slow
-SECRET = "7" * 48
 API_PAGE = "docs/reference/api.md"
 
 
 @pytest.fixture(scope="module")
 def base_url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    folder = tmp_path_factory.mktemp("prefix")
-    (location,) = (block.text for block in read_page("docs/operate/secure.md").blocks if "/simpul/ {" in block.text)
-    conf = re.sub("auth_basic.*", "", CONF).replace("location / {", f"{location}\nlocation / {{")
-    with (
-        redis_server(folder / "redis") as server,
-        cluster(folder, server.url, nodes=1, SIMPUL_ACCESS="keys", SIMPUL_CLUSTER_SECRET=SECRET) as (node,),
-        nginx_before(node, folder, [int(node.url.rpartition(":")[2])] * 3, conf) as proxy,
-    ):
-        yield f"https://127.0.0.1:{proxy.port}/simpul/"
+    with prefixed_proxy(tmp_path_factory.mktemp("prefix")) as (url, _):
+        yield url
 
 
 @pytest.fixture
