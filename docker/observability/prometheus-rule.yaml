@@ -235,6 +235,14 @@ spec:
           annotations:
             summary: "{{ $labels.topic }} {{ $labels.task }}: {{ $value | humanizePercentage }} of the attempts fail"
             page: docs/operate/runbook.md#simpultaskfailing
+        # A deploy of up to ten minutes raises no alert. A job of an unknown task fails after an hour.
+        - alert: SimpulJobsAwaitDeploy
+          expr: sum by (topic, subscription, task) (increase(simpul_task_misfits_total[5m])) > 0
+          for: 15m
+          labels: { severity: ticket }
+          annotations:
+            summary: "{{ $labels.topic }} {{ $labels.task }}: jobs wait for a worker whose code fits them"
+            page: docs/operate/runbook.md#simpuljobsawaitdeploy
         # An elected leader is meant to hold its lock for long. Add other such locks to the matcher.
         - alert: SimpulLockBlocked
           expr: max by (lock) (max_over_time(simpul_lock_blocked_seconds{lock!~"leader|.*-leader"}[5m])) > 300

@@ -53,7 +53,13 @@ SIGNALS = {
     "SimpulLeaseFileUnwritable": Signal('simpul_node_warning{kind="lease_file"}'),
     "SimpulBackupFailed": Signal('simpul_node_warning{kind="backup"}'),
 }
-SLOW_ALERTS = {"SimpulTopicLosesMessages", "SimpulKeyBlocked", "SimpulTopicPaused", "SimpulNamesHidden"}
+SLOW_ALERTS = {
+    "SimpulTopicLosesMessages",
+    "SimpulKeyBlocked",
+    "SimpulTopicPaused",
+    "SimpulNamesHidden",
+    "SimpulJobsAwaitDeploy",
+}
 """These need several series, or longer than the scrapes below. test_topic_alerts.py tests them with gaps."""
 RULES = [rule for rule in ALERTS if rule["alert"] not in SLOW_ALERTS]
 

@@ -234,3 +234,11 @@ def test_names_hidden_fires_for_a_day_after_pseudonyms_replace_names(
     series = {"simpul_store_up": "1x3600", "simpul_names_hidden": hidden}
     expected = {time: firing(alert, "") if time in fires_at else set() for time in ("1h", "25h", "31h", "53h", "55h")}
     assert_alerts(tmp_path, series, 60, expected, {alert})
+
+
+def test_jobs_that_await_a_deploy_raise_their_alert_but_a_rolling_deploy_does_not(tmp_path: Path) -> None:
+    alert = "SimpulJobsAwaitDeploy"
+    runs = {"forgotten": "1+1x40", "with gaps": "1+1x9 _ _ 13+1x30", "rolling deploy": "0+30x9 270x30", "none": "0x40"}
+    series = {f'simpul_task_misfits_total{{topic="{topic}"}}': values for topic, values in runs.items()}
+    incidents = firing(alert, "forgotten", "with gaps")
+    assert_alerts(tmp_path, series, 60, {"until 15m": set(), "until 40m": incidents, "20m": incidents}, {alert})

@@ -14,7 +14,8 @@ class JobEvent:
     """A failed attempt of a job or of one of its steps, a rerun, or a signal."""
 
     kind: str
-    """`attempt` for a failed attempt of the job, `step` for one of a step, `rerun` or `signal`."""
+    """`attempt` for a failed attempt of the job, `step` for one of a step, `misfit` for a run that was postponed
+    until a deploy, `rerun` or `signal`."""
     at: float
     """In seconds since 1970."""
     name: str | None

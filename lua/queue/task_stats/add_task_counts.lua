@@ -5,7 +5,7 @@
 -- ARGV:
 --   sequence: sequence number of the report, which increases with each report of a worker
 --   counts: numbers to add, by task and counter, packed
---   failing?: name of the queue, if most attempts of a task in the report have failed
+--   failing?: name of the queue, if most attempts of a task in the report have failed, or a job did not fit its worker
 -- Replies:
 --   OK is_new: 1, or 0 if the report was already counted
 -- Complexity: O(t) with t tasks in the bucket

@@ -6,6 +6,7 @@ from typing import Literal, NamedTuple
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.queue.misfits import Misfit, unmarked
 from simpul_server.queue.notes import SEPARATOR, split_notes
 from simpul_server.queue.publishing.message import Message
 
@@ -56,6 +57,7 @@ class LastDelivery(NamedTuple):
     """Time of the delivery as in its receipt, different for each delivery of a message; empty if there was none."""
     max_deliveries: int | None = None
     """The message's own limit, which replaces that of its topic."""
+    misfit: Misfit | None = None
 
     @property
     def at_ms(self) -> int | None:
@@ -67,10 +69,11 @@ def last_delivery(delivered: bytes) -> LastDelivery:
     found = _DELIVERED.fullmatch(delivered)
     if not found:
         return LastDelivery(0, "", "", "")
-    consumer, error = found[4][int(found[3] or 0) :], found[6] or b""
+    consumer = found[4][int(found[3] or 0) :]
+    error, misfit = unmarked(found[6].decode()) if found[6] else ("", None)
     _, _, limit = (found[5] or b"").partition(b"..")
     max_deliveries = int(limit) if limit else None
-    return LastDelivery(int(found[1]), consumer.decode(), error.decode(), found[2].decode(), max_deliveries)
+    return LastDelivery(int(found[1]), consumer.decode(), error, found[2].decode(), max_deliveries, misfit)
 
 
 FinishedState = Literal["done", "cancelled", "expired", "dead"]

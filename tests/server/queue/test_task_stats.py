@@ -106,7 +106,7 @@ async def test_task_is_failing_while_most_attempts_fail(
     tasks = {"task": "ship", "done": 25, "failed": 50}, {"task": "rare", "failed": 4}, {"task": "mail", "done": 900}
     await direct_node.ask("/queue/heartbeat", **heartbeat(*tasks))
     failing = {"topic": "t", "subscription": None, **tasks[0]}
-    assert await direct_node.ask("/tasks/failing") == {"tasks": [failing], "more": False}
+    assert await direct_node.ask("/tasks/failing") == {"tasks": [failing], "more": False, "misfits": []}
     await direct_node.ask("/queue/heartbeat", **heartbeat({"task": "ship", "done": 25}))
     assert (await direct_node.ask("/tasks/failing"))["tasks"] == []
     monkeypatch.setattr(list_tasks, "FAILING_MAX", 1)

@@ -116,6 +116,8 @@ def _overcome_mark(state: str, history: list[JobEvent]) -> str:
 def _describe_event(event: JobEvent) -> str:
     if event.kind == "signal":
         text = f"signal {compact(event.name)}: {one_line(compact(event.data))}"
+    elif event.kind == "misfit":
+        text = f"postponed for code that fits: {one_line(event.error or '')}"
     elif event.kind == "rerun":
         text = f"rerun from {f'step {compact(event.name)}' if event.name else 'the beginning'}"
     else:

@@ -32,7 +32,7 @@ from simpul.api_types import RunJournal, StepsRequest
 from simpul.common.exceptions.tracebacks import free_locals
 from simpul.error import AlreadyDone, JobCancelled, SimpulError
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory, TopicFull, TopicPaused
-from simpul.queue.failure import MISFIT_DELAY_S, MisfitRetry, Reject, Retry, described
+from simpul.queue.failure import MISFIT_DELAY_S, CodeWait, MisfitRetry, Reject, Retry, described
 from simpul.queue.message import Attempt, in_job_context
 from simpul.queue.settling import delivery_of
 from simpul.steps.effects import Pending, Start, Wait, Waiters
@@ -62,6 +62,7 @@ class DeliveryState:
     """Whether the misfit ends if this process calls the function again."""
     has_cleanup = False
     _misfit_delay_s = MISFIT_DELAY_S
+    _code_wait: CodeWait | None = None
     _endless_retry: str | None = None
     """Why an uncounted Retry must count."""
     _refused_step: str | None = None
@@ -127,7 +128,7 @@ class DeliveryState:
     # -- misfits
 
     def await_fitting_code(self, reason: str) -> None:
-        self.misfit = self.misfit or reason
+        self.misfit, self._code_wait = self.misfit or reason, CodeWait()
         self._attempt.warn_once(
             "does not fit the code of this worker: %s. Its failure would undo or lose work, so it is retried every "
             "%g s without using an attempt. Deploy code that fits, or cancel the job.",
@@ -135,8 +136,8 @@ class DeliveryState:
             MISFIT_DELAY_S,
         )
 
-    def await_deploy(self, reason: str, delay_s: float) -> None:
-        self.misfit, self._misfit_delay_s = reason, delay_s
+    def await_deploy(self, reason: str, delay_s: float, until: float) -> None:
+        self.misfit, self._misfit_delay_s, self._code_wait = reason, delay_s, CodeWait(until)
         self._attempt.warn_once(
             "does not fit the code of this worker: %s. A deploy may be in progress, so it waits for another worker "
             "until an hour after it was enqueued. If the call is a mistake, cancel the job.",
@@ -252,7 +253,7 @@ class DeliveryState:
     def raise_if_misfit(self) -> None:
         """Call this after the hooks, which must see a postponement as a normal return."""
         if self.misfit is not None and not self._attempt.message.is_settled:
-            raise MisfitRetry(self.misfit, self._misfit_delay_s)
+            raise MisfitRetry(self.misfit, self._misfit_delay_s, self._code_wait)
 
 
 def journal_request(attempt: Attempt) -> StepsRequest:

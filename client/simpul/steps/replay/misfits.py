@@ -85,7 +85,8 @@ class Misfits:
             raise self._run.postpone_misfit(reason_of(error), ())
         if refusal_in(error) is None and self._may_be_from_newer_code(error) and self._age_s < _DEPLOY_S:
             delay_s = min(max(self._age_s / 2, _DELAY_S_MIN), _DELAY_S_MAX)
-            self._run.delivery.await_deploy(reason_of(error), delay_s)
+            until = self._run.attempt.message.published_at + _DEPLOY_S
+            self._run.delivery.await_deploy(reason_of(error), delay_s, until)
             raise self._run.unwind(())
 
     def _may_be_from_newer_code(self, error: Exception) -> bool:

@@ -8,7 +8,13 @@ from simpul.error import JobCancelled
 from simpul.queue.message import Attempt, in_job_context
 
 job_log = logging.getLogger("simpul.jobs")
-_ENDINGS = {"done": "finished", "failed": "failed", "backoff": "suspended", "unfinished": "suspended"}
+_ENDINGS = {
+    "done": "finished",
+    "failed": "failed",
+    "misfit": "failed",
+    "backoff": "suspended",
+    "unfinished": "suspended",
+}
 
 
 def logging_attempt(attempt: Attempt) -> ExitStack:

@@ -29,7 +29,7 @@ class _Tally:
     __slots__ = ("endings", "groups", "ungrouped_s")
 
     def __init__(self) -> None:
-        self.endings: dict[Ending, int] = {"done": 0, "failed": 0, "backoff": 0, "unfinished": 0}
+        self.endings: dict[Ending, int] = {"done": 0, "failed": 0, "misfit": 0, "backoff": 0, "unfinished": 0}
         self.ungrouped_s: list[float] = []
         self.groups: dict[int, tuple[int, float]] = {}
         """Number of runs and their seconds. There are ten groups for each power of ten."""
@@ -47,8 +47,9 @@ class _Tally:
     def as_runs(self, task: str) -> TaskRuns:
         self.group()
         times = [RunTimes(mean_ms=round(1000 * sum_s / count, 3), count=count) for count, sum_s in self.groups.values()]
-        failed = self.endings["failed"] + self.endings["backoff"]
-        return TaskRuns(task=task, done=self.endings["done"], failed=failed, run_times=times)
+        misfit = self.endings["misfit"]
+        failed = self.endings["failed"] + self.endings["backoff"] + misfit
+        return TaskRuns(task=task, done=self.endings["done"], failed=failed, run_times=times, misfit=misfit or None)
 
 
 class TaskReports:

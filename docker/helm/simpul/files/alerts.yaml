@@ -230,6 +230,14 @@ groups:
         annotations:
           summary: "{{ $labels.topic }} {{ $labels.task }}: {{ $value | humanizePercentage }} of the attempts fail"
           page: docs/operate/runbook.md#simpultaskfailing
+      # A deploy of up to ten minutes raises no alert. A job of an unknown task fails after an hour.
+      - alert: SimpulJobsAwaitDeploy
+        expr: sum by (topic, subscription, task) (increase(simpul_task_misfits_total{simpul_release="RELEASE"}[5m])) > 0
+        for: 15m
+        labels: { simpul_release: "RELEASE", severity: ticket }
+        annotations:
+          summary: "{{ $labels.topic }} {{ $labels.task }}: jobs wait for a worker whose code fits them"
+          page: docs/operate/runbook.md#simpuljobsawaitdeploy
       # An elected leader is meant to hold its lock for long. Add other such locks to the matcher.
       - alert: SimpulLockBlocked
         expr: max by (lock) (max_over_time(simpul_lock_blocked_seconds{simpul_release="RELEASE",lock!~"leader|.*-leader"}[5m])) > 300

@@ -17,7 +17,7 @@ const EVENTS_PER_PAGE = 100;
 // Other states are grey.
 const TONES = {
   success: ["done", "succeeded", "slept", "received"],
-  pending: ["ready", "delayed", "waiting", "running", "sleeping", "retrying", "unfinished"],
+  pending: ["ready", "delayed", "waiting", "running", "sleeping", "retrying", "postponed", "unfinished"],
   failure: ["failed", "dead", "cancelled", "expired", "timed out", "vanished", "result dropped"],
 };
 
@@ -88,6 +88,7 @@ function stepEvent(step, hasEnded, children) {
 /** A failed attempt of the job or of a step, or a rerun. */
 function attemptEvent({ kind, name, attempt, at_ms, error, overcome }) {
   if (kind === "rerun") return { kind: "Job", state: "rerun", atMs: at_ms, details: [name ? `from the step “${name}”` : "from the beginning"] };
+  if (kind === "misfit") return { kind: "Run", state: "postponed", atMs: at_ms, isRepeatable: true, details: ["the job does not fit the worker's code", code(error)] };
   const subject = kind === "step" ? { kind: `Attempt ${attempt} of`, name } : { kind: `Attempt ${attempt}` };
   return { ...subject, state: "failed", atMs: at_ms, isRepeatable: true, details: [code(error), overcome && "overcome by a later attempt"] };
 }

@@ -17,7 +17,7 @@ import { Rerun } from "./rerun.js";
 import { checkMessages } from "./shown.js";
 import { Timeline, spanOfJob } from "./timeline.js";
 import { Traceback, errorFirst } from "./traceback.js";
-import { errorOfStep, isOpen, missedSignalOf, retryErrorOf, signalsOf, waitsOf } from "./waits.js";
+import { errorOfStep, fateOf, isOpen, missedSignalOf, retryErrorOf, signalsOf, waitsOf } from "./waits.js";
 
 const NOT_SIGNALLED = { duplicate: "it has an earlier signal of this name", late: "its wait has timed out", ended: "it has ended" };
 const RELATIONS = /^(parent-(topic|subscription|id)|cleanup-(of|name|cause))$/;
@@ -53,6 +53,7 @@ function whereIs(job, isRetried) {
     case "inflight":
       return `It has run for ${duration(now_ms - delivered_ms)}. ${cancelling ? "It is cancelled, and its worker has not stopped yet." : `Unless its worker responds, the delivery expires in ${duration(until_ms - now_ms)}.`}`;
     case "delayed":
+      if (job.misfit && !suspensionOf(job)) return `It waits for a worker whose code fits, and uses no attempt meanwhile. ${fateOf(job.misfit, now_ms)}`;
       return suspensionOf(job) || `It is ${isRetried ? "retried" : "delayed: it can be delivered"} in ${duration(until_ms - now_ms)}.`;
     case "waiting":
       if (awaits) return "It waits for a job of its family.";
@@ -78,7 +79,7 @@ function Status({ job }) {
   const isMoved = isMovedLetter(job, job.state);
   const isDead = job.state === "dead" || isMoved;
   const tone = isDead ? "problem" : needsAttention ? "notice" : "good";
-  const isRetried = error && !suspensionOf(job);
+  const isRetried = error && !suspensionOf(job) && !job.misfit;
   const sentences = [
     isMoved && `It died in ${titleOf(sourceOf(job))}, and has moved to this dead-letter topic.`,
     whereIs(job, Boolean(error)),

@@ -9,7 +9,7 @@ import { Cancel } from "./cancel.js";
 import { useCursor, useLive } from "./live.js";
 import { ACTIONS, Excerpt, JobLink, Json, Name, Problem, Table, TopicLink, count, duration, moment, plural, preciseDuration, titleOf } from "./parts.js";
 import { PEEK_MAX, checkMessages } from "./shown.js";
-import { errorOfStep, retryErrorOf, waitsOf } from "./waits.js";
+import { errorOfStep, fateOf, retryErrorOf, waitsOf } from "./waits.js";
 
 export const STATE_TITLES = { ready: "Ready", delayed: "Delayed", inflight: "In flight", waiting: "Behind an ordering key", dead: "Dead letters", finished: "Finished" };
 const NO_MESSAGES = {
@@ -218,6 +218,7 @@ function timeOf(state, row, nowMs) {
   if (state !== "delayed") return moment(row.message.ts * 1000);
   const waits = waitsOf(row.waits, nowMs);
   if (waits) return html`<div class="wait">${escaped(waits)}</div>`;
+  if (row.misfit) return html`<div class="wait">It waits for code that fits. ${fateOf(row.misfit, nowMs)}</div>`;
   const retryError = retryErrorOf(row);
   const due = `${retryError ? "Retry" : "Due"}\u00a0in\u00a0${duration(row.until_ms - nowMs)}`;
   // An error that the node knows has its own column.

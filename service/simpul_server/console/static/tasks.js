@@ -42,6 +42,7 @@ export function Tasks({ about }) {
       ["Task", name],
       ["Done", (row) => count(row.done), true],
       ["Failed attempts", failures, true],
+      ...(value?.tasks.some((row) => row.misfit) ? [["Runs that did not fit", (row) => count(row.misfit), true]] : []),
       ["Dead letters now", deadLetters, true],
       ["Median run time", (row) => runTime(row.median_ms), true],
       ["95th percentile", (row) => runTime(row.p95_ms), true],

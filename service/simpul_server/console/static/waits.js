@@ -1,6 +1,6 @@
 // What a durable job waits for, in words.
 
-import { count, duration } from "./parts.js";
+import { count, duration, moment } from "./parts.js";
 
 const WAITS_NAMED = 5;
 
@@ -16,6 +16,12 @@ export function retryErrorOf({ error, message }) {
   const { task, retries } = message.data?.headers ?? {};
   if (error || !task || !(retries > 0)) return error;
   return `This is Celery's retry ${retries}. Its message has no error; see the worker's log.`;
+}
+
+/** What becomes of a job that waits for a worker whose code fits it. */
+export function fateOf({ until_ms }, nowMs) {
+  if (until_ms == null) return "It waits without a limit, because its failure would undo or lose work.";
+  return `Without a deploy, it fails in ${duration(Math.max(until_ms - nowMs, 0))}, at ${moment(until_ms)}.`;
 }
 
 export const anyOf = (names) => new Intl.ListFormat("en", { type: "disjunction" }).format(names.map((name) => `“${name}”`));

@@ -21,6 +21,7 @@ from simpul_server.queue.admin.whereabouts import Whereabouts
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.elsewhere import Elsewhere
 from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.queue.misfits import unmarked
 from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
@@ -98,7 +99,7 @@ async def dead_groups(queues: QueueContext, request: DeadGroupsRequest, caller: 
                 groups[part.group] = DeadGroup(part.group, "", "", 0, part.first_ms, 0, [])
             if group := groups.get(part.group):
                 ids = part.ids.split("\0")
-                group.reason, group.error, group.last_ms = part.reason, part.error, part.last_ms
+                group.reason, group.error, group.last_ms = part.reason, unmarked(part.error)[0], part.last_ms
                 group.count += len(ids)
                 group.ids = [*reversed(ids), *group.ids][:_IDS_SHOWN]
     largest = nlargest(DEAD_GROUPS_MAX, groups.values(), key=lambda group: group.count)

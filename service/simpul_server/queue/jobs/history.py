@@ -4,14 +4,16 @@ from typing import Literal
 
 import msgspec
 
+from simpul_server.queue.misfits import unmarked
 from simpul_server.queue.steps.journal import FailedAttempt, Journal
 
 
 class HistoryEvent(msgspec.Struct, omit_defaults=True):
     """A failed attempt of a job or of one of its steps, a rerun, or a signal."""
 
-    kind: Literal["attempt", "step", "rerun", "signal"]
-    """`attempt` is a failed attempt of the job, and `step` one of a step."""
+    kind: Literal["attempt", "step", "misfit", "rerun", "signal"]
+    """`attempt` is a failed attempt of the job, and `step` one of a step. `misfit` is a run that was postponed, without
+    using an attempt, because the job did not fit its worker's code."""
     at_ms: int
     """When it happened, in milliseconds since 1970."""
     name: str | None = None
@@ -40,6 +42,9 @@ def history_of(journal: Journal, *, is_done: bool) -> list[HistoryEvent]:
 
 
 def _job_event(failed: FailedAttempt, *, is_overcome: bool) -> HistoryEvent:
+    error, misfit = unmarked(failed.error)
+    if misfit:
+        return HistoryEvent("misfit", failed.at_ms, None, None, error, is_overcome)
     if failed.attempt > 0:
         return HistoryEvent("attempt", failed.at_ms, None, failed.attempt, failed.error, is_overcome)
     has_step = failed.error.startswith(_RERUN_FROM_STEP)

@@ -27,6 +27,7 @@ class _Series:
     reported_at: float = 0.0
     done: int = 0
     failed: int = 0
+    misfit: int = 0
     sum_s: float = 0.0
     buckets: list[int] = field(default_factory=lambda: [0] * (len(_BOUNDS_S) + 1))
 
@@ -42,6 +43,7 @@ class TaskCounters:
             series = self._series_of((report.topic, subscription or "", runs.task))
             series.done += runs.done
             series.failed += runs.failed
+            series.misfit += runs.misfit
             for times in runs.run_times:
                 series.buckets[bisect_left(_BOUNDS_S, times.mean_ms / 1000)] += times.count
                 series.sum_s += times.count * times.mean_ms / 1000
@@ -68,4 +70,6 @@ class TaskCounters:
             buckets = zip((*map(str, _BOUNDS_S), "+Inf"), accumulate(series.buckets), strict=True)
             run_times.add_metric(labels, list(buckets), series.sum_s)
         yield counter("simpul_task_attempts", "Attempts of a task, by outcome.", (*LABELS, "outcome"), attempts)
+        misfits = [(labels, series.misfit) for labels, series in self._series.items()]
+        yield counter("simpul_task_misfits", "Runs that were postponed for code that fits.", LABELS, misfits)
         yield run_times

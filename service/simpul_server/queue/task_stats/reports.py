@@ -36,6 +36,8 @@ class TaskRuns(msgspec.Struct, forbid_unknown_fields=True):
     that was suspended, postponed or cancelled is neither done nor failed."""
     run_times: Annotated[list[RunTimes], Meta(max_length=128)] = []
     """Durations of all runs, in groups."""
+    misfit: Annotated[int, Meta(ge=0, le=_COUNT_MAX)] = 0
+    """Those of the failed runs that were postponed because they do not fit the worker's code."""
 
 
 class TaskReport(msgspec.Struct, forbid_unknown_fields=True):

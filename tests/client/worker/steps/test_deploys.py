@@ -175,7 +175,9 @@ def test_misfit_job_with_a_cleanup_waits_for_the_rollback(
     for _ in range(2):
         shop.run_after(10)
     status = job.status()
-    assert (status.attempts, list(status.steps), effects) == (0, ["charge", "approved"], ["charge"])
+    steps = [name for name in status.steps if not name.endswith(" (moved)")]  # some changes wrap `charge` in a step
+    assert (status.attempts, steps, effects) == (0, ["charge", "approved"], ["charge"])
+    assert {event.kind for event in status.history} == {"signal", "misfit"}
     assert reason in str(status.error)
     assert [reason in message for message in caplog.messages if "no payment" not in message] == [True]
     shop.deploy(order)

@@ -68,6 +68,8 @@ export interface Suspension {
   postponeMs?: number;
   /** Becomes the job's last error, and the run counts as failed. */
   error?: Error;
+  /** Given if the job waits for a deploy. After `untilMs`, in milliseconds since 1970, workers let it fail instead. */
+  codeWait?: { untilMs?: number };
   /** Whether a step has failed in this run and awaits its next attempt. The run then counts as failed, too. */
   isBackoff?: boolean;
 }

@@ -40,7 +40,7 @@ export class Misfits {
     const { journal } = this;
     if (await this.mayBeUndone()) return this.postpone(error, WOULD_UNDO);
     const isRecent = journal.loadedAtMs > 0 && journal.loadedAtMs - enqueuedAtMs < UNKNOWN_TASK_WAIT_MS;
-    if (isRecent) this.postpone(error, "It was enqueued less than an hour ago");
+    if (isRecent) this.postpone(error, "It was enqueued less than an hour ago", enqueuedAtMs + UNKNOWN_TASK_WAIT_MS);
   }
 
   /** For an error of `refusalIn`. Returns whether the job is postponed. */
@@ -61,9 +61,9 @@ export class Misfits {
     );
   }
 
-  postpone(error: Error, why: string): void {
+  postpone(error: Error, why: string, untilMs?: number): void {
     const { label, message } = this.run.owner;
-    this.run.misfit ??= { postponeMs: MISFIT_DELAY_MS, error };
+    this.run.misfit ??= { postponeMs: MISFIT_DELAY_MS, error, codeWait: { untilMs } };
     this.log.warnOnce(
       `${label} does not fit the code of this worker: ${error.message.replace(/\.$/, "")}. ${why}, ` +
         `so it is retried every ${MISFIT_DELAY_MS / 1000} s without using an attempt. ` +
