@@ -38,6 +38,25 @@ for (const [kind, call] of Object.entries(CALLS)) {
   }
 }
 
+test("a stored step that a call inside a step has taken over is not replayed for a second call", async (t) => {
+  const { job } = await durable(t, async (running) => {
+    const charge = () => running.step("charge", () => "charged");
+    if (running.attempt > 1) await running.step("bill", charge);
+    if (running.attempt === 1) await charge();
+    if (running.attempt < 3) throw new Error("down");
+    return await charge().catch(({ message }) => message);
+  });
+  assert.match(await job.result(), /has taken it over/);
+});
+
+test("the limit of a step's name counts bytes, not characters", async (t) => {
+  const { job } = await durable(t, async ({ step }) => {
+    await assert.rejects(async () => await step("€".repeat(171), () => 0), /1 to 512 bytes/);
+    return await step("€".repeat(170), () => "stored");
+  });
+  assert.equal(await job.result(), "stored");
+});
+
 /** The names in the journal of a job that waits after `run`. */
 async function namesAfter(t, run) {
   const context = await durable(t, (job) => run(job, context).then(() => job.waitFor("end")));
