@@ -75,6 +75,8 @@ class Moves:
 
     def candidate_for(self, call: Activity) -> StoredCall | None:
         """Takes a call that has no entry of its own. A doubtful candidate is returned only if there is no other."""
+        if not call.parents and not self._journal.has_nested:
+            return None  # without an index of the whole journal
         namesakes = self._by_last_part.get(last_part(call.name), ())
         candidates = [stored for stored in namesakes if self._may_take_over(call, stored)]
         likely = (stored for stored in candidates if not self._is_doubtful(call, stored))

@@ -38,6 +38,8 @@ class Journal:
         """False if a worker of 0.19.0 or earlier has stored a call first. The job then keeps that release's rules."""
         self.earlier_steps: dict[str, Step] = {}
         """The steps as this run has found them."""
+        self.has_nested = False
+        """Whether one of those is a call inside a step, or a control entry."""
         self.control_entries: dict[str, ControlEntry] = {}
         """Those among the nested `earlier_steps`, by name."""
         self.open_steps: dict[str, Step] = {}
@@ -63,7 +65,8 @@ class Journal:
         stored = msgspec.json.decode(reply.body, type=api_types.RunJournal)
         self.is_scoped = bool(stored.scoped)
         self.earlier_steps = {step.name: step for step in stored.steps}
-        nested = (step.name for step in stored.steps if step.nested)
+        nested = [step.name for step in stored.steps if step.nested]
+        self.has_nested = bool(nested)
         self.control_entries = {name: entry for name in nested if (entry := parse_name(name))}
         self.open_steps = {step.name: step for step in stored.steps if is_open(step)}
         self.still_waiting = set(stored.still_waiting or ())
