@@ -73,8 +73,9 @@ KeepFinishedMs = Annotated[
 Coalesce = Annotated[
     bool,
     Meta(
-        description="Whether to replace payload and headers of an undelivered message that was also published with "
-        "`coalesce`, for the same `key` and the same `task` in its data. The response then has the id of that message. "
+        description="Whether to replace payload and headers of the undelivered messages that were also published with "
+        "`coalesce`, for the same `key` and the same `task` in their data. If one of them is due at the same moment or "
+        "has asked for the same wait, nothing is added, and the response has its id. "
         "Not with `id`, subscriptions, `/queue/batch` or `/atomic`."
     ),
 ]
@@ -83,8 +84,8 @@ MaxDelayMs = Annotated[
     Meta(
         ge=1,
         le=DELAY_MS_MAX,
-        description="With `coalesce`: postpone the replaced message until `delay_ms` from now, but at most until this "
-        "many milliseconds after its first publish. Without it, the message keeps its time.",
+        description="With `coalesce`: merge into a message that also has this field, and postpone it until `delay_ms` "
+        "from now, but at most until this many milliseconds after its first publish.",
     ),
 ]
 Headers = Annotated[

@@ -2,6 +2,7 @@
 
 import asyncio
 import io
+import time
 from collections.abc import Callable
 
 import pytest
@@ -58,3 +59,13 @@ def test_imported_schedule_still_coalesces(sp: Simpul, name: Name) -> None:
     assert copy.run_schedule("sync") == copy.run_schedule("sync")
     for topic in (source, copy):
         topic.unschedule("sync")
+
+
+def test_call_for_now_leaves_the_job_for_a_later_moment_and_updates_its_arguments(sp: Simpul, name: Name) -> None:
+    topic, tomorrow = name(), time.time() + 86400
+    later, now, again = (
+        sp.enqueue(topic, "remind", [version], key="ada", coalesce=True, at=at)
+        for version, at in enumerate([tomorrow, None, tomorrow])
+    )
+    assert again.id == later.id
+    assert [(job.status().state, job.status().args) for job in (later, now)] == [("delayed", [2]), ("ready", [2])]
