@@ -5,7 +5,8 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, IdTaken, Reject, Simpul, Task, current_job
+from simpul import AsyncSimpul, IdTaken, Reject, Retry, Simpul, Task, current_job
+from simpul.api_types import MESSAGE_HEADERS_MAX
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
@@ -66,8 +67,8 @@ def test_id_of_another_task_or_a_plain_message_is_taken(sp: SimpulFixture, invoi
 @pytest.mark.parametrize(
     ("state", "is_same_call_taken", "is_other_call_taken"),
     [
-        ("ready", False, False),
-        ("done", False, False),
+        ("ready", False, True),
+        ("done", False, True),
         ("dead", False, True),
         ("expired", False, True),
         ("cancelled", True, True),
@@ -79,10 +80,10 @@ def test_state_of_the_existing_job_decides_whether_its_id_is_taken(
     order = bring_into(state, sp, invoice)
     for argument, is_taken in [(order, is_same_call_taken), (8, is_other_call_taken)]:
         if (way, state) == ("batch", "ready"):
-            with pytest.raises(IdTaken, match="would not wait"):
+            with pytest.raises(IdTaken, match="would not wait" if argument == order else "other arguments"):
                 WAYS[way](sp, invoice, argument)
         elif is_taken:
-            with pytest.raises(IdTaken, match=state):
+            with pytest.raises(IdTaken, match=state.replace("ready", "unfinished")):
                 WAYS[way](sp, invoice, argument)
         else:
             assert WAYS[way](sp, invoice, argument).is_duplicate
@@ -149,3 +150,64 @@ def test_repeated_batch_with_a_cancelled_member_is_harmless(sp: SimpulFixture, i
         batch = sp.batch([invoice.options(id=ID).call(7)], then=invoice.call(2), id="january")
         batch.jobs[0].cancel()
     assert batch.jobs[0].is_duplicate
+
+
+@pytest.mark.parametrize("way", WAYS)
+def test_retry_may_repeat_its_enqueue_with_other_arguments_and_another_job_may_not(
+    sp: SimpulFixture, invoice, way: str
+) -> None:
+    @sp.task(TOPIC)
+    def checkout() -> bool:
+        attempt = current_job().attempt
+        job = WAYS[way](sp, invoice, attempt)
+        if attempt == 1:
+            raise Retry(60)
+        return job.is_duplicate
+
+    first = checkout.enqueue()
+    sp.drain()
+    sp.advance(60)
+    sp.drain()
+    assert first.result(0) is True
+    assert sp.job(TOPIC, ID).status().args == [1]
+
+    @sp.task(TOPIC)
+    def other() -> None:
+        WAYS[way](sp, invoice, 3)
+
+    other.enqueue()
+    with pytest.raises(IdTaken, match="other arguments, which is done"):
+        sp.drain()
+
+
+def test_job_that_cancels_its_own_enqueue_cannot_reuse_the_id_for_other_arguments(sp: SimpulFixture, invoice) -> None:
+    @sp.task(TOPIC)
+    def checkout() -> None:
+        invoice.options(id=ID, delay=600).enqueue(7).cancel()
+        invoice.options(id=ID).enqueue(8)
+
+    checkout.enqueue()
+    with pytest.raises(IdTaken, match="other arguments, which is cancelled"):
+        sp.drain()
+
+
+def test_job_can_enqueue_under_an_id_with_the_most_headers(sp: SimpulFixture, invoice) -> None:
+    headers = {f"h{number}": "" for number in range(MESSAGE_HEADERS_MAX)}
+
+    @sp.task(TOPIC)
+    def checkout() -> None:
+        invoice.options(id=ID, headers=headers).enqueue(7)
+
+    checkout.enqueue()
+    sp.drain()
+    assert sp.job(TOPIC, ID).status().headers == headers
+
+
+def test_batch_that_uses_an_id_for_two_calls_of_a_task_stores_nothing(sp: SimpulFixture, invoice) -> None:
+    with pytest.raises(IdTaken, match="other arguments"):
+        sp.batch([invoice.options(id=ID).call(order) for order in (7, 8)], then=invoice.call(2))
+    assert sp.drain() == 0
+
+
+def test_publish_of_other_data_under_a_taken_id_is_a_duplicate(sp: SimpulFixture) -> None:
+    assert [sp.topic(TOPIC).publish(month, id=ID).duplicate for month in ("May", "June")] == [False, True]

@@ -1,7 +1,8 @@
 /** What the response to a publish says about each message. */
 
 import type { Schemas } from "../common/api";
-import { parseJson, stringifyJson } from "../common/large-integers";
+import { parseJson } from "../common/large-integers";
+import { type ComparableCall, comparableCall } from "./comparable-call";
 import type { Enqueued, Outgoing } from "./outgoing";
 
 /** One result for each message that was sent. */
@@ -24,7 +25,7 @@ export function resultOfRepeat(repeat: Outgoing, first: Outgoing, ofFirst: Enque
   const [call, firstCall] = [callOf(repeat), callOf(first)];
   const owner = ofFirst.existing ?? { id, state: "unfinished", task: firstCall.task, same_task: true, same_call: true };
   const same_task = owner.state === "gone" || owner.task === call.task;
-  const same_call = owner.same_call && stringifyJson(call) === stringifyJson(firstCall);
+  const same_call = owner.same_call && call.task === firstCall.task && call.digest === firstCall.digest;
   return resultOf(id, true, dead, { ...owner, same_task, same_call });
 }
 
@@ -34,7 +35,6 @@ function resultOf(id: string, duplicate = false, dead = false, existing?: Enqueu
   return result;
 }
 
-function callOf({ json }: Outgoing): { task: string | null; args: unknown; kwargs: unknown } {
-  const { data } = parseJson(json) as { data: Record<string, unknown> | null };
-  return { task: typeof data?.task === "string" ? data.task : null, args: data?.args, kwargs: data?.kwargs ?? {} };
+function callOf({ json }: Outgoing): ComparableCall {
+  return comparableCall((parseJson(json) as { data: unknown }).data);
 }

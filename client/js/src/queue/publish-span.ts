@@ -65,7 +65,7 @@ export function tracedHeaders(
   return traced && Object.keys(traced).length > 0 ? traced : given;
 }
 
-function addIfItFits(headers: Headers, name: string, value: string, role: Role): boolean {
+export function addIfItFits(headers: Headers, name: string, value: string, role: Role): boolean {
   const bytes = Buffer.byteLength(JSON.stringify({ ...headers, [name]: value, ...role.nodeHeaders }));
   if (Object.keys(headers).length >= HEADERS_MAX || bytes > HEADERS_BYTES_MAX) return false;
   headers[name] = value;

@@ -1,10 +1,14 @@
 /** Decides whether an enqueue under an id that is in use is a harmless repeat. `taken_ids.py` has the same rules. */
 
+import { createHash } from "node:crypto";
 import { IdTaken } from "../common/errors";
 import { refusal } from "../common/refusal";
-import type { Enqueued } from "../queue/outgoing";
+import type { EncodingContext, Enqueued } from "../queue/outgoing";
+import { addIfItFits, PLAIN } from "../queue/publish-span";
 import { jobStorage } from "./message";
 
+/** By this header, a retry of a job recognizes its own call, even if an argument such as a timestamp has changed. */
+export const PUBLISHED_BY = "published-by";
 const ENDED_WITHOUT_RESULT = ["cancelled", "expired", "dead"];
 
 interface Conflict {
@@ -14,6 +18,24 @@ interface Conflict {
 }
 
 const OWN_ID: Conflict = { reason: "own_id", owner: "the calling job itself" };
+
+/**
+ * The context for encoding a job with this id. It adds the header PUBLISHED_BY after those of the hooks, if a job makes
+ * the call and the header fits.
+ */
+export function withPublisher(context: EncodingContext, id: string | undefined): EncodingContext {
+  const name = id === undefined ? undefined : nameOfCallingJob();
+  if (!name) return context;
+  const { hooks, log } = context;
+  const headersFor: typeof hooks.headersFor = (topic, given) => {
+    const fromHooks = hooks.headersFor(topic, given) ?? {};
+    if (typeof fromHooks !== "object" || Array.isArray(fromHooks)) return fromHooks; // a node reports that
+    const headers = { ...fromHooks };
+    addIfItFits(headers, PUBLISHED_BY, name, PLAIN);
+    return headers;
+  };
+  return { hooks: { headersFor, tracing: hooks.tracing }, log };
+}
 
 /** Throws `IdTaken` if the job that has this id will not do the work of the call. */
 export function checkId(topic: string, task: string, enqueued: Enqueued): void {
@@ -47,16 +69,23 @@ export function isOwnId(topic: string, id: string): boolean {
   return job?.topic === topic && job.id === id;
 }
 
+/** Undefined outside a job. It is a hash, because names can be long. */
+function nameOfCallingJob(): string | undefined {
+  const job = jobStorage.getStore();
+  if (!job) return undefined;
+  return createHash("sha256").update(`${job.topic}\n${job.id}`).digest("hex").slice(0, 16);
+}
+
 function conflictOf(topic: string, { id, existing }: Enqueued): Conflict | undefined {
   if (!existing) return undefined;
-  const { state, task, same_task, same_call } = existing;
+  const { state, task, same_task, same_call, published_by } = existing;
   if (isOwnId(topic, id)) return OWN_ID;
   if (!same_task) {
     return { reason: "other_task", owner: task ? `a job of the task ${task}` : "a plain message or another task" };
   }
-  if (!same_call && ENDED_WITHOUT_RESULT.includes(state)) {
-    return { reason: state, owner: `a job with other arguments, which is ${state}` };
-  }
+  const owner = `a job with other arguments, which is ${state}`;
+  if (!same_call && ENDED_WITHOUT_RESULT.includes(state)) return { reason: state, owner };
+  if (!same_call && !(published_by && published_by === nameOfCallingJob())) return { reason: "other_arguments", owner };
   // A job repeats its enqueues in each run, and one of them may have been cancelled on purpose since.
   if (state === "cancelled" && !jobStorage.getStore()) return { reason: state, owner: "a job that was cancelled" };
   return undefined;

@@ -180,3 +180,8 @@ async def test_key_that_may_only_publish_does_not_learn_the_existing_task(direct
     fields = {"topic": "t", "messages": [{"id": "j", "data": SHIP}], "describe_duplicates": True}
     (existing,) = (await direct_node.ask(path, PublishingKey(), **fields))["existing"]
     assert (existing["task"], existing["same_task"]) == (None, False)
+
+
+async def test_duplicate_names_the_publisher_of_the_existing_job(direct_node: DirectNode) -> None:
+    await enqueue(direct_node, headers={"published-by": "checkout"})
+    assert (await enqueue(direct_node))["existing"]["published_by"] == "checkout"
