@@ -63,6 +63,9 @@ class Store(Protocol):
     def postpone(self, topic: str, check_at: Mapping[Row, float]) -> None:
         """Sets the time of the next check for each row."""
 
+    def rename(self, topic: str, new_ids: Mapping[Row, str]) -> None:
+        """Gives each row its new id."""
+
     def delete(self, topic: str, rows: Sequence[Row]) -> None:
         """Deletes exactly these rows. Others may have the same id."""
 

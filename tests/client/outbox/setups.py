@@ -142,3 +142,4 @@ def _in_setups(*names: str) -> pytest.MarkDecorator:
 
 in_every_setup = _in_setups(*_SETUPS)
 also_through_pgbouncer = _in_setups("postgresql", "pgbouncer")
+with_rounded_floats = _in_setups("sqlite", "mysql", "rounded-floats")

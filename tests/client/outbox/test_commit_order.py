@@ -48,7 +48,7 @@ def test_commit_leaves_a_long_backlog_of_its_key_to_the_relay(orm: Orm, note: An
     assert sorted(published(note)) == ["other key", "plain"]
 
 
-def test_commits_of_a_busy_key_only_publish_and_repeat_a_row_at_most_once(orm: Orm, note: Any) -> None:
+def test_commits_of_a_busy_key_publish_each_row_once_and_look_nothing_up(orm: Orm, note: Any) -> None:
     """A lookup would need the scope queue:read."""
     with (
         mock.patch.object(Lookup, "__init__", side_effect=AssertionError),
@@ -56,7 +56,7 @@ def test_commits_of_a_busy_key_only_publish_and_repeat_a_row_at_most_once(orm: O
     ):
         ids = [orm.commit(note.options(key="ada").call(number))[0] for number in range(5)]
     sent = [message.id for call in publish_all.call_args_list for message in call.args[1]]
-    assert [sent.count(id) for id in ids] == [2, 1, 2, 1, 1]
+    assert [sent.count(id) for id in ids] == [1] * 5
     assert published(note) == list(range(5))
 
 

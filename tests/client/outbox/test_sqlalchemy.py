@@ -456,7 +456,6 @@ async def test_cancel_of_a_job_that_has_only_its_row_raises(
     with pytest.raises(MessageUnknown):
         refused.cancel()
     assert published.cancel()
-    assert sp.job(topic, refused.id).cancel() is False  # as for an ended job
 
 
 @pytest.mark.slow

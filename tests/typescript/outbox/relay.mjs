@@ -16,11 +16,11 @@ const count = (lines, text) => lines.filter((line) => line.includes(text)).lengt
 /** Records the ids that are looked up. Each lookup waits for `before`. */
 function recordLookups(t, before = () => {}) {
   const { prototype } = internals("outbox/lookup").Lookup;
-  const [lookups, { hasEndedIn }] = [[], prototype];
-  t.mock.method(prototype, "hasEndedIn", async function (source, id) {
+  const [lookups, { findIn }] = [[], prototype];
+  t.mock.method(prototype, "findIn", async function (source, id) {
     lookups.push(id);
     await before(id);
-    return hasEndedIn.call(this, source, id);
+    return findIn.call(this, source, id);
   });
   return lookups;
 }

@@ -75,6 +75,10 @@ def test_relay_follows_the_rules_of_the_outbox(folder: Path, env: dict[str, str]
     run_suite("relay.mjs", folder=folder, env=env)
 
 
+def test_rows_with_taken_ids_run_and_published_rows_do_not_run_again(folder: Path, env: dict[str, str]) -> None:
+    run_suite("taken-ids.mjs", folder=folder, env=env)
+
+
 def test_committed_signals_reach_their_jobs(folder: Path, env: dict[str, str]) -> None:
     run_suite("signals.mjs", folder=folder, env=env)
 

@@ -1,10 +1,13 @@
 /** The requests with which a relay finds the jobs of a topic, and the room that it has for more. */
 
 import type { Schemas } from "../common/api";
+import { asSimpulError } from "../common/errors";
+import { type ComparableCall, comparableCall } from "../queue/comparable-call";
 import { readTopic } from "../queue/settings";
 import type { Source } from "../queue/source";
+import { PUBLISHED_BY } from "../tasks/taken-ids";
 import type { Transport } from "../transport/transport";
-import { isUnknown } from "./failures";
+import { described, isUnknown } from "./failures";
 
 const PAGE_SIZE = 100;
 /** A page costs about as much as this many single lookups. */
@@ -13,10 +16,16 @@ const ENDED = ["done", "cancelled", "expired", "dead"];
 
 type TopicState = Schemas["TopicState"];
 
+/** The message that has an id in the cluster. It need not be the job of a row with that id. */
+export interface KnownJob extends ComparableCall {
+  hasEnded: boolean;
+  publishedBy: string | undefined;
+}
+
 /** Serves one sweep of one topic. If the topic has subscriptions, each of them has a copy of a job. */
 export class Lookup {
-  /** The ids of jobs that need no lookup, because they were listed as pending. */
-  private readonly pending = new Set<string>();
+  /** By id, the jobs that need no lookup, because they were listed as pending. */
+  private readonly pending = new Map<string, KnownJob>();
   private subscriptions: Promise<string[]> | undefined;
 
   constructor(
@@ -36,7 +45,7 @@ export class Lookup {
           const page: Schemas["PeekedPage"] = await this.transport.post("/queue/peek", request, {
             signal: this.signal,
           });
-          for (const { id } of page.messages) this.pending.add(id);
+          for (const { id, message } of page.messages) this.pending.set(id, knownJob(message, false));
           offset = page.next;
           pagesLeft--;
         }
@@ -44,17 +53,32 @@ export class Lookup {
     }
   }
 
-  /** Undefined if the cluster lacks the job. */
-  async hasEnded(id: string): Promise<boolean | undefined> {
-    if (this.pending.has(id)) return false;
-    const hasEnded = await this.hasEndedIn({ topic: this.topic }, id);
-    if (hasEnded !== undefined) return hasEnded;
+  /** Undefined if the cluster lacks the id. A job has ended when all of its copies have. */
+  async find(id: string): Promise<KnownJob | undefined> {
+    const known = this.pending.get(id) ?? (await this.findIn({ topic: this.topic }, id));
+    if (known) return known;
     this.subscriptions ??= this.read().then(subscriptionsOf);
     const copies = [];
     for (const subscription of await this.subscriptions) {
-      copies.push(await this.hasEndedIn({ topic: this.topic, subscription }, id));
+      const copy = await this.findIn({ topic: this.topic, subscription }, id);
+      if (copy) copies.push(copy);
     }
-    return copies.every((copy) => copy === undefined) ? undefined : !copies.includes(false);
+    return copies.find(({ hasEnded }) => !hasEnded) ?? copies[0];
+  }
+
+  /** When Redis may last have lost data, in seconds since 1970. Infinite if a proxy does not let the relay ask. */
+  async lastLossAt(): Promise<number> {
+    try {
+      const losses = await this.transport.get<Schemas["Emptied"]>("/cluster/emptied", {}, { signal: this.signal });
+      return (losses.lost_at_ms ?? Infinity) / 1000;
+    } catch (error) {
+      const { status } = asSimpulError(error);
+      if (!status || status >= 500) throw error;
+      this.transport.log.warn(
+        `Old jobs of the outbox may run again, because /cluster/emptied is closed: ${described(error)}`,
+      );
+      return Infinity;
+    }
   }
 
   /**
@@ -69,10 +93,10 @@ export class Lookup {
     return readTopic(this.transport, { topic: this.topic, subscription }, this.signal);
   }
 
-  private async hasEndedIn(source: Source, id: string): Promise<boolean | undefined> {
+  private async findIn(source: Source, id: string): Promise<KnownJob | undefined> {
     const request = this.transport.post("/queue/find", { ...source, id }, { signal: this.signal });
     const found = await request.catch(ignoreUnknown);
-    return found && ENDED.includes(found.state);
+    return found && knownJob(found.message, ENDED.includes(found.state));
   }
 
   /** The queues that receive the topic's jobs. */
@@ -86,6 +110,11 @@ export class Lookup {
     }
     return queues;
   }
+}
+
+function knownJob({ data, headers }: Schemas["Message"], hasEnded: boolean): KnownJob {
+  const publishedBy = (headers as Record<string, string> | undefined)?.[PUBLISHED_BY];
+  return { ...comparableCall(data), hasEnded, publishedBy };
 }
 
 function subscriptionsOf({ subscriptions }: TopicState): string[] {

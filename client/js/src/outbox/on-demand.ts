@@ -5,11 +5,12 @@ import { asSimpulError } from "../common/errors";
 import type { Transport } from "../transport/transport";
 import { described } from "./failures";
 import { Lookup } from "./lookup";
-import type { Missing, RowPublisher } from "./publishing";
-import { epochS, labelOf, nextCheckAt, type Row, storedJob } from "./rows";
+import type { Missing, Progress, RowPublisher } from "./publishing";
+import { epochS, labelOf, nextMark, type Row, storedJob } from "./rows";
 import { SharedBatches } from "./shared-batches";
 import type { KeyedRow, Store } from "./store";
 import { BATCH_SIZE } from "./sweeper";
+import { idWithTask } from "./taken-ids";
 
 type Enqueued = Pick<Row, "topic" | "id" | "enqueuedAt">;
 
@@ -55,6 +56,19 @@ export class OnDemandPublisher {
     return false;
   }
 
+  /**
+   * Like `publishCommitted`, for a row with a chosen id. `id` is the one that its job has, or will get because another
+   * task has the chosen one. Only the cluster shows that, because a relay may have published the row.
+   */
+  async publishWithChosenId(row: Enqueued, task: string): Promise<{ isPublished: boolean; id: string }> {
+    const isPublished = await this.publishCommitted(row);
+    // The job's own request reports an error, such as a missing scope.
+    const known = await new Lookup(this.transport, row.topic).find(row.id).catch(() => undefined);
+    if (!known || known.task === task) return { isPublished, id: row.id };
+    await this.publishCommitted(row); // the first call may have published the row of the other task
+    return { isPublished, id: idWithTask(task, row.id) };
+  }
+
   /** Publishes a committed row without displacing another message. Throws if the row must wait. */
   async publishIfRoom(row: Row): Promise<void> {
     const [missing] = this.readable([row]);
@@ -73,7 +87,7 @@ export class OnDemandPublisher {
       if (handled.has(id)) return true;
       if (refusal && (refusedSince.get(job.key) ?? Infinity) < row.enqueuedAt) throw refusal;
     }
-    if (!(await this.publisher.publishOne({ row, job }))) return false;
+    if (!(await this.publisher.publishOne(this.store, { row, job }))) return false;
     await this.updates.add(topic, { row, job });
     return true;
   }
@@ -92,7 +106,7 @@ export class OnDemandPublisher {
   }
 
   private postpone(topic: string, published: Missing[]): Promise<void> {
-    return this.store.postpone(topic, new Map(published.map(({ row, job }) => [row, nextCheckAt(row, job)])));
+    return this.store.postpone(topic, new Map(published.map(({ row, job }) => [row, nextMark(row, job)])));
   }
 
   /** Publishes the rows that these demands need, oldest first, up to the topic's first refusal. */
@@ -110,10 +124,12 @@ export class OnDemandPublisher {
       const ids = new Set(selected.slice(start, start + BATCH_SIZE).map(({ id }) => id));
       const rows = await this.store.read(topic, [...ids], Infinity);
       const missing = this.readable(rows.filter(({ isUnpublished }) => isUnpublished)).filter(isNeeded);
-      const { handled: count, refusal } = await this.publishRows(topic, missing, isForOwnJob);
-      for (const { row } of missing.slice(0, count)) handled.add(row.id);
+      const storedIds = new Map(missing.map(({ row }) => [row, row.id]));
+      const { handled: published, refusal } = await this.publishRows(topic, missing, isForOwnJob);
+      for (const row of published.keys()) handled.add(storedIds.get(row)!);
       if (!refusal) continue;
-      const refused = [...missing.slice(count).map(keyed), ...selected.slice(start + BATCH_SIZE)];
+      const left = missing.filter(({ row }) => !published.has(row));
+      const refused = [...left.map(keyed), ...selected.slice(start + BATCH_SIZE)];
       const refusedSince = new Map(refused.toReversed().map(({ key, enqueuedAt }) => [key, enqueuedAt]));
       return { handled, refusal, refusedSince };
     }
@@ -124,19 +140,15 @@ export class OnDemandPublisher {
    * An API key without `queue:read` cannot check the topic's room, so its rows are left to a relay. The exception is
    * `isForOwnJob`: the job that `enqueue` has returned must work without a relay, as an ordinary enqueue does.
    */
-  private async publishRows(
-    topic: string,
-    missing: Missing[],
-    isForOwnJob: boolean,
-  ): Promise<{ handled: number; refusal?: Error }> {
-    if (missing.length === 0) return { handled: 0 };
+  private async publishRows(topic: string, missing: Missing[], isForOwnJob: boolean): Promise<Progress> {
+    if (missing.length === 0) return { handled: new Map() };
     const lookup = new Lookup(this.transport, topic);
-    const outcome = await this.publisher.publishMissing(lookup, missing).catch((error: unknown) => {
+    const outcome = await this.publisher.publishMissing(this.store, lookup, missing).catch((error: unknown) => {
       if (!isForOwnJob || asSimpulError(error).status !== 403) throw error;
-      return this.publisher.publishAll(topic, missing, 0);
+      return this.publisher.publishAll(this.store, topic, missing, 0);
     });
     // The cluster has these jobs. If their rows stay due, a relay publishes them again, which adds nothing.
-    await this.postpone(topic, missing.slice(0, outcome.handled)).catch(() => {});
+    await this.store.postpone(topic, outcome.handled).catch(() => {});
     return outcome;
   }
 

@@ -1,0 +1,34 @@
+/**
+ * What becomes of a row whose id belongs to another job. Its caller has committed, so nobody can get `IdTaken`.
+ * The job of another task gets a new id. A job of the same task is a duplicate, whatever its arguments.
+ * `taken_ids.py` has the same rules.
+ */
+
+import { createHash } from "node:crypto";
+import type { Logger } from "../common/log";
+import { PUBLISHED_BY } from "../tasks/taken-ids";
+import { labelOf, type Row, type StoredJob } from "./rows";
+
+const ID_BYTES_MAX = 512;
+const DIGEST_DIGITS = 32;
+
+/** Every relay must choose the same id, so that the job runs once. */
+export function idWithTask(task: string, id: string): string {
+  const whole = `${task}:${id}`;
+  if (Buffer.byteLength(whole) <= ID_BYTES_MAX) return whole;
+  const { read } = new TextEncoder().encodeInto(whole, new Uint8Array(ID_BYTES_MAX - DIGEST_DIGITS));
+  return whole.slice(0, read) + createHash("sha256").update(whole).digest("hex").slice(0, DIGEST_DIGITS);
+}
+
+export function logNewId(log: Logger, row: Row, newId: string): void {
+  log.warn(`${labelOf(row)} is published as ${newId}, because its id belongs to another task or a message.`);
+}
+
+/** `publishedBy` is that of the existing job. A retry that repeats its own call is no error. */
+export function logOtherArguments(log: Logger, row: Row, job: StoredJob, publishedBy: string | undefined): void {
+  if (publishedBy && publishedBy === job.headers[PUBLISHED_BY]) return;
+  log.error(
+    `${labelOf(row)} is dropped from the outbox, because a job of ${job.task} with other arguments has its id. ` +
+      "Give each call its own id.",
+  );
+}

@@ -1,0 +1,96 @@
+"""A row whose id belongs to another job: that of another task runs under a new id, and a repeat adds no job."""
+
+from typing import Any
+from unittest import mock
+
+import pytest
+from simpul import Simpul
+from simpul.outbox import relay
+from simpul.outbox.rows import NAME_BYTES_MAX
+
+from tests.client.outbox.orms import AsyncSqlAlchemy, Orm, SqlAlchemy
+from tests.harness.support import DEADLINE_S, wait_until
+
+pytestmark = pytest.mark.each_value
+
+ID = "order-7"
+once = pytest.mark.parametrize(("kind", "database"), [(SqlAlchemy, "sqlite")], indirect=True)
+by_commit_and_relay = pytest.mark.parametrize("commit", ["commit", "commit_and_die"])
+
+
+@pytest.fixture
+def ship(sp: Simpul, note: Any, ran: list[Any]) -> Any:
+    @sp.task(note.topic, keep=3600)
+    def ship() -> None:
+        ran.append("ship")
+
+    return ship
+
+
+def work_until_empty(sp: Simpul, orm: Orm) -> None:
+    with sp.running_workers():
+        wait_until(lambda: not orm.ids(), "an empty outbox")
+
+
+def errors_in(caplog: pytest.LogCaptureFixture) -> list[str]:
+    return [record.getMessage() for record in caplog.records if record.levelname == "ERROR"]
+
+
+@by_commit_and_relay
+def test_job_under_the_id_of_another_task_runs_under_a_new_id_and_in_order(
+    sp: Simpul, orm: Orm, *, note: Any, ship: Any, ran: list, commit: str, caplog
+) -> None:
+    ship.options(id=ID, key="ada").enqueue()
+    getattr(orm, commit)(note.options(id=ID, key="ada").call("invoice"), note.options(key="ada").call("thanks"))
+    work_until_empty(sp, orm)
+    assert ran == ["ship", "invoice", "thanks"]
+    assert sp.job(note.topic, f"note:{ID}").result(0) == "invoice"
+    assert f"Job '{ID}' of '{note.topic}' is published as 'note:{ID}'" in caplog.text
+
+
+@pytest.mark.parametrize("kind", [SqlAlchemy, AsyncSqlAlchemy], indirect=True)
+@by_commit_and_relay
+def test_two_tasks_with_one_id_in_a_transaction_both_run_once(
+    sp: Simpul, orm: Orm, *, note: Any, ship: Any, ran: list, commit: str
+) -> None:
+    invoice = note.options(id=ID).call("invoice")
+    getattr(orm, commit)(ship.options(id=ID).call(), invoice, invoice)
+    work_until_empty(sp, orm)
+    assert sorted(ran) == ["invoice", "ship"]
+
+
+@once
+@pytest.mark.parametrize("taken", [ID, "é" * (NAME_BYTES_MAX // 2)], ids=["short", "longest"])
+def test_row_and_returned_job_get_the_new_id_beside_a_plain_message(sp: Simpul, orm: Any, note: Any, taken) -> None:
+    sp.topic(note.topic).publish("plain", id=taken)
+    with orm.transaction():
+        job = orm.outbox.enqueue(orm.session, note.options(id=taken).call("invoice"))
+    assert (orm.ids(), job.status().args) == ([job.id], ["invoice"])
+    assert job.id.startswith("note:")
+
+
+@once
+@pytest.mark.parametrize("keep", [0, 3600])
+def test_end_of_the_other_task_spares_the_unpublished_row(
+    sp: Simpul, orm: Orm, *, note: Any, ship: Any, ran: list, keep: int, monkeypatch
+) -> None:
+    monkeypatch.setattr(relay, "_STOP_TIMEOUT_S", DEADLINE_S)
+    monkeypatch.setattr(relay.Sweeper, "due", mock.AsyncMock(return_value={}))  # as between two checks of a row
+    orm.commit_and_die(note.options(id=ID).call("invoice"))
+    ship.options(id=ID, keep=keep).enqueue()
+    with sp.running_workers():
+        wait_until(lambda: ran, "the other job")
+    assert orm.ids() == [ID]
+
+
+@once
+@by_commit_and_relay
+@pytest.mark.parametrize(("month", "errors"), [("May", 0), ("June", 1)])
+def test_repeat_of_the_task_adds_no_job_and_logs_an_error_for_other_arguments(
+    sp: Simpul, orm: Orm, *, note: Any, ran: list, commit: str, month: str, errors: int, caplog
+) -> None:
+    note.options(id=ID, keep=3600).enqueue("May")
+    getattr(orm, commit)(note.options(id=ID).call(month))
+    work_until_empty(sp, orm)
+    assert ran == ["May"]
+    assert ["other arguments" in error for error in set(errors_in(caplog))] == [True] * errors
