@@ -150,6 +150,7 @@ def test_ended_pause_leaves_the_count_of_limited_keys(sp):
     sp.advance(20)
     assert delivered(topic) == [(1, 2)]
     assert topic.key_limits() == {"gold": {"key_rate": 5}, "long": {"paused_for": math.inf}}
+    assert limited_keys(sp) == 2
 
 
 def test_export_carries_pauses_which_end_at_their_original_time(sp):

@@ -81,7 +81,7 @@ export class IdTaken extends SimpulError {
   constructor(
     readonly topic: string,
     readonly id: string,
-    /** Whose the id is: "other_task", "cancelled", "expired", "dead", or "own_id" for the calling job's. */
+    /** Whose the id is: "other_task", "other_arguments", "cancelled", "expired", "dead", or "own_id". */
     readonly reason: string,
     detail: string,
     fields: SimpulError["fields"] = {},

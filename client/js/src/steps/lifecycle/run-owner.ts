@@ -41,7 +41,7 @@ export interface RunOwner {
   /** Called before the run first sends something outside of steps. Undefined for a call of a bulk worker. */
   rememberSends(): SentRecords | undefined;
   /** Warns of what the job has left unread. */
-  onReturned(): Promise<void> | undefined;
+  onReturned(): void;
   /** Whether the journal has said that the job, or one of its ancestors, holds a cleanup. */
   isInSaga: boolean;
   /** Whether a cleanup may wait for the job's end. For a child without steps, this asks the cluster. */

@@ -229,8 +229,7 @@ export class Run {
       if (this.locks.releases.length > 0) await Promise.all(this.locks.releases);
       if (this.emitter) await this.flushStream();
       this.emitter?.sender.close();
-      const checking = hasReturned && this.owner.onReturned();
-      if (checking) await checking;
+      if (hasReturned) this.owner.onReturned();
     }
   }
 
