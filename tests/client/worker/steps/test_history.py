@@ -11,7 +11,7 @@ from simpul.cli.queue_commands import queue_options
 from simpul.testing import SimpulFixture
 
 from tests.client.worker import drained
-from tests.client.worker.sample_jobs import start
+from tests.client.worker.sample_jobs import Flaky, start
 
 pytestmark = pytest.mark.slow
 movable_url, asp, sp = drained.movable_url, drained.asp, drained.sp
@@ -85,3 +85,10 @@ def test_history_keeps_the_last_twenty_failures(sp: SimpulFixture) -> None:
     job = start(sp, lambda job: job.retrying(attempts=30, backoff=0).step("charge", call))
     sp.drain(pauses=True)
     assert [event.attempt for event in job.status().history] == list(range(6, 26))
+
+
+def test_error_of_a_step_keeps_its_quotes_and_line_breaks(sp: SimpulFixture) -> None:
+    flaky = Flaky(1, lambda: OSError('"C:\\new", "é"\nface\0end'))
+    job = start(sp, lambda job: job.retrying(attempts=2, backoff=0).step("scan", flaky.run))
+    sp.drain(pauses=True)
+    assert job.status().history[0].error == 'OSError: "C:\\new", "é"\nface end'
