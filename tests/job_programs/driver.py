@@ -102,7 +102,7 @@ class Driver:
         has_lost_child = re.search("JobFailed.*(cancelled|vanished)", reason)
         needs_restart = has_lost_child or (job_id in self.pending and self.pending[job_id].restart)
         for restart in (True,) if needs_restart else (False, True):
-            response = self._node.ok("/queue/redrive", topic=topic, ids=[job_id], restart=restart)
+            response = self._node.ok("/queue/redrive", topic=topic, ids=[job_id], restart=restart, force=True)
             if "skipped" not in response:
                 self._history.add("redriven", id=job_id, restart=restart)
                 if restart:

@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, rule
 
 from tests.lua.runner import Delivered, Message, Reply, deliveries_of, now_ms
-from tests.model.topic_oracle import Settings, StoredMessage, Topic
+from tests.model.topic_oracle import FOREVER, Settings, StoredMessage, Topic
 from tests.model.world import MOMENT_MS, World
 
 MOMENTS = st.integers(1, 3)
@@ -177,7 +177,7 @@ class TopicMachine(World):
         """As most consumers do."""
         for one in self.deliver(most, 1):
             assert self.run.ack(one.receipt) == ["ok"]
-            self.topic.remove(one)
+            self.topic.finish(one)
 
     @rule(most=st.integers(1, 6), visibility=MOMENTS)
     def consume(self, most: int, visibility: int) -> None:
@@ -243,7 +243,7 @@ class TopicMachine(World):
         expected, one = self.verdict(receipt)
         assert self.run.ack(receipt) == [expected]
         if expected == "ok" and one is not None:
-            self.topic.remove(one)
+            self.topic.finish(one)
 
     def some_receipts(self, picks: list[int]) -> list[str]:
         return [receipt for pick in picks if (receipt := self.some_receipt(pick))]
@@ -254,7 +254,7 @@ class TopicMachine(World):
             code, one = self.verdict(receipt)
             codes.append(code)
             if code == "ok" and one:
-                self.topic.remove(one)
+                self.topic.finish(one)
         return codes
 
     @rule(picks=st.lists(PICKS, min_size=1, max_size=4))
@@ -277,7 +277,7 @@ class TopicMachine(World):
         is_flying = one is not None and self.topic.is_flying(one)
         assert self.run.ack(name) == ["already_acked" if one is None else "ok" if is_flying else "receipt_expired"]
         if one and is_flying:
-            self.topic.remove(one)
+            self.topic.finish(one)
 
     @rule(
         pick=PICKS,
@@ -324,10 +324,10 @@ class TopicMachine(World):
             self.expect_undeliver(receipts)
 
     def expect_undeliver(self, receipts: list[str]) -> None:
-        self.tick()
+        tick = self.tick()
         requeued = [message for code, message in map(self.verdict, receipts) if code == "ok" and message]
         assert self.run.undeliver(*receipts) == len(requeued)
-        self.topic.undeliver(requeued)
+        self.topic.undeliver(requeued, tick)
 
     @rule(pick=PICKS, visibility=st.sampled_from([1, 2, 3, TOTAL_MOST - 1, TOTAL_MOST]))
     def extend(self, pick: int, visibility: int) -> None:
@@ -371,11 +371,23 @@ class TopicMachine(World):
 
     def redrive(self, most: int) -> None:
         """Dead letters that are claimed for a move stay."""
-        chosen = [one for one in self.topic.dead()[:most] if one.claimed != self.topic.now]
-        reply = self.run.kick("dead", most=most)
-        for one in chosen:
-            self.topic.redrive(one)
-        assert reply == ("ok", [len(chosen), len(self.topic.dead())])
+        self.expect_redrive(self.run.kick("dead", most=most), self.topic.dead(), most)
+
+    def expect_redrive(self, reply: Reply, letters: list[StoredMessage], most: int) -> None:
+        """Letters that are skipped for their order do not count towards `most`."""
+        listed = reply.fields[4] if len(reply.fields) > 4 else []
+        reasons = dict(zip(map(bytes.decode, listed[::2]), map(bytes.decode, listed[1::2]), strict=True))
+        chosen = []
+        for letter in letters:
+            if not most:
+                break
+            reason = reasons.pop(letter.id, None)
+            most -= reason is None
+            if letter.claimed != self.topic.now:
+                assert reason in self.topic.skip_reasons(letter)
+                chosen += [] if reason else [letter]
+        self.topic.redrive(chosen)
+        assert (reply.fields[:2], reasons) == ([len(chosen), len(self.topic.dead())], {})
 
     def send_dead(self, most: int, *, dies: bool) -> None:
         """Move dead letters to the shared dead-letter topic, each under its own name. The mover may crash before they
@@ -461,8 +473,11 @@ class TopicMachine(World):
         found = [topic.messages[name] for name in names if name in topic.messages]
         chosen = [message for message in found if message.state == state and message.claimed != topic.now]
         reply = self.run.kick(state, *names)
+        if state == "dead":
+            self.expect_redrive(reply, chosen, len(chosen))
+            return
         for message in chosen:
-            (topic.redrive if state == "dead" else topic.end_delay)(message)
+            topic.end_delay(message)
         assert reply == ("ok", [len(chosen), len(topic.of(state))])
 
     def kick(self, most: int) -> None:
@@ -595,7 +610,7 @@ class TopicMachine(World):
             rest = self.run.consume(200, topic=OTHER)
             assert {one.id: one.data for one in rest} == self.elsewhere | {one.name: one.data for one in self.letters}
             self.run.ack(*(one.receipt for one in rest), topic=OTHER) if rest else None
-            self.move_on(TOTAL_MOST)
+            self.move_on(FOREVER)  # the positions of moved letters last as long as dead letters
             self.end()
             self.run.process_due(topic=OTHER)
             assert self.run.kinds() <= {"outcome"}
@@ -620,9 +635,8 @@ class TopicMachine(World):
         self.move_on(TOTAL_MOST)
         self.topic.tend(self.tick())
         self.run.process_due()
-        self.run.kick("dead")
-        for one in self.topic.dead():
-            self.topic.redrive(one)
+        self.run.call("queue.force_redrive", "topic", max=1_000, items=[])
+        self.topic.redrive(self.topic.dead())
 
     def take_the_rest(self, tick: int) -> bool:
         batch = self.run.consume(50)

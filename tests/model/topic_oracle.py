@@ -4,6 +4,7 @@ The model keeps each message in one state, and for each priority the order of th
 how Redis stores them, nor that a message which was removed leaves its id behind in a list. Its time is in moments.
 """
 
+import math
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -41,6 +42,11 @@ class StoredMessage:
     """When somebody began to move it to another topic: until the next moment nobody else does."""
     keeps_slot: bool = False
     """Whether it holds a slot of its key during its delay."""
+    position: int | None = None
+    """Orders the letters of a key. It is set when the message first dies while it holds a key that promises order."""
+    is_overtaken: bool = False
+    rank: float = math.inf
+    """Orders the waiting messages of a key. Those that have not begun come last."""
 
 
 @dataclass
@@ -80,6 +86,7 @@ class Topic:
     """When the rate allowed its last delivery."""
     expired: int = 0
     dropped: int = 0
+    sequence: int = 0
 
     # -- what there is
 
@@ -194,12 +201,14 @@ class Topic:
             self.enter(one)
         return True
 
-    def enter(self, one: StoredMessage) -> None:
+    def enter(self, one: StoredMessage, position: int | None = None) -> None:
         """Make the message ready, or queue it behind others of its key. Those that have begun come first."""
         if one.key and (self.unused_slots(one.key) <= 0 or self.waiting.get(one.key)):
             one.state = "waiting"
             self.waiting.setdefault(one.key, []).append(one)
-            self.waiting[one.key].sort(key=lambda message: message.place is None)
+            self.sequence += 1
+            one.rank = position or (math.inf if one.place is None else self.sequence)
+            self.waiting[one.key].sort(key=lambda message: message.rank)
             return
         if one.key:
             self.key_slots_used[one.key] += 1
@@ -218,15 +227,27 @@ class Topic:
             self.key_slots_used[key] -= 1
             self.key_slots_used += Counter()  # drops the keys whose count is zero
 
-    def remove(self, one: StoredMessage) -> None:
-        has_key_slot = one.state in ("ready", "inflight") or (one.state == "delayed" and one.keeps_slot)
-        if one.state == "ready":
-            self.ready[one.priority].remove(one)
-        elif one.state == "waiting":
-            self.waiting[one.key].remove(one)
-        del self.messages[one.id]
+    def holds_key(self, message: StoredMessage) -> bool:
+        return message.state in ("ready", "inflight") or (message.state == "delayed" and message.keeps_slot)
+
+    def leave_state(self, message: StoredMessage) -> None:
+        has_key_slot = self.holds_key(message)
+        if message.state == "ready":
+            self.ready[message.priority].remove(message)
+        elif message.state == "waiting":
+            self.waiting[message.key].remove(message)
         if has_key_slot:
-            self.release_key_slot(one.key)
+            self.release_key_slot(message.key)
+
+    def remove(self, one: StoredMessage) -> None:
+        del self.messages[one.id]
+        self.leave_state(one)
+
+    def finish(self, done: StoredMessage) -> None:
+        for other in self.messages.values():
+            if other.key == done.key and other.position and other.position < (done.position or math.inf):
+                other.is_overtaken = True
+        self.remove(done)
 
     def remove_all(self, chosen: Iterable[StoredMessage]) -> int:
         chosen = list(chosen)
@@ -235,15 +256,16 @@ class Topic:
         return len(chosen)
 
     def bury(self, one: StoredMessage, tick: int, reason: str = "max_deliveries") -> None:
-        has_key_slot = one.state != "delayed" or one.keeps_slot
+        if self.holds_key(one) and self.promises_order(one) and not one.position:
+            self.sequence += 1
+            one.position = self.sequence
+        self.leave_state(one)
         one.state, one.since, one.ends, one.reason, one.expires = "dead", tick, self.now, reason, None
-        if has_key_slot:
-            self.release_key_slot(one.key)
 
     def come_back(self, one: StoredMessage, tick: int) -> None:
         """Requeue a delivered message without a delay."""
         if self.is_over(one):
-            self.expire(one)
+            self.expire(one, tick)
         elif self.is_last(one):
             self.bury(one, tick)
         else:
@@ -262,12 +284,12 @@ class Topic:
             message.keeps_slot = False
             self.release_key_slot(message.key)
 
-    def undeliver(self, batch: Iterable[StoredMessage]) -> None:
+    def undeliver(self, batch: Iterable[StoredMessage], tick: int) -> None:
         """As if they had not been delivered."""
         for one in reversed(list(batch)):
             one.attempt, one.receipt = one.attempt - 1, f"undelivered {one.receipt}"
             if self.is_over(one):
-                self.expire(one)
+                self.expire(one, tick)
                 continue
             line, at = self.ready[one.priority], 0
             while at < len(line) and line[at].place is not None and (line[at].place or 0) < (one.place or 0):
@@ -279,9 +301,13 @@ class Topic:
         """Twice as long for each delivery."""
         return min((self.settings.backoff or 0) << (one.attempt - 1), BACKOFF_MOST)
 
-    def expire(self, one: StoredMessage) -> None:
-        self.remove(one)
-        self.expired += 1
+    def expire(self, one: StoredMessage, tick: int) -> None:
+        retention = self.settings.retention
+        if one.attempt and retention and one.published + retention <= (one.expires or 0):
+            self.bury(one, tick, "retention")
+        else:
+            self.remove(one)
+            self.expired += 1
 
     def is_cut_short(self, message: StoredMessage) -> bool:
         """Whether the retention has ended during its back-off."""
@@ -290,9 +316,33 @@ class Topic:
             return False
         return message.published + retention <= expires <= min(message.ends, self.now)
 
-    def redrive(self, one: StoredMessage) -> None:
-        one.attempt, one.receipt, one.reason, one.place, one.comes_alone = 0, "", "", None, False
-        self.enter(one)
+    def promises_order(self, message: StoredMessage) -> bool:
+        return bool(message.key) and (self.settings.key_concurrency or 1) == 1 and not self.frees_slots()
+
+    def skip_reasons(self, letter: StoredMessage) -> set[str | None]:
+        """Why a redrive may skip a letter. None: it may return.
+
+        After a change of the settings, a queue may not know that an earlier letter holds the key.
+        """
+        if not self.promises_order(letter):
+            return {None}
+        if not letter.position:
+            return {"order_unknown"}
+        holders = [other for other in self.messages.values() if other.key == letter.key and self.holds_key(other)]
+        if letter.is_overtaken or (holders and min(other.position or math.inf for other in holders) > letter.position):
+            return {"overtaken"}
+        return {None, "overtaken"} if holders else {None}
+
+    def redrive(self, letters: list[StoredMessage]) -> None:
+        """In the given order, except that the letters of one key go by their positions."""
+        by_position = sorted((letter for letter in letters if letter.position), key=lambda letter: letter.position or 0)
+        for letter in letters:
+            one = letter
+            if letter.position:
+                one = next(first for first in by_position if first.key == letter.key)
+                by_position.remove(one)
+            one.attempt, one.receipt, one.reason, one.place, one.comes_alone = 0, "", "", None, False
+            self.enter(one, one.position if self.promises_order(one) else None)
 
     def end_delay(self, one: StoredMessage) -> None:
         if one.keeps_slot:
@@ -316,7 +366,7 @@ class Topic:
             if self.is_cut_short(one):
                 self.bury(one, tick, "retention")
             else:
-                self.expire(one)
+                self.expire(one, tick)
         self.remove_all([one for one in self.dead() if one.ends + self.dead_kept() <= self.now])
         self.seen = {name: until for name, until in self.seen.items() if until > self.now}
         self.apply_key_settings()

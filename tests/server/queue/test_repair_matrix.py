@@ -186,7 +186,7 @@ class Cell:
             await self.ask("cancel", id="j")
         elif self.state == "waiting":
             self.receipt_in_flight = await self.deliver("holder", "other")
-            await self.ask("redrive")
+            await self.ask("redrive", force=True)
         elif self.state == "dead" and self.grave:
             await self.node.queues.moves.send_dead(self.node.queues.topics.get(self.topic), self.grave)
 
@@ -533,6 +533,7 @@ async def test_find_predicts_whether_a_redrive_skips_the_job(
     direct_node: DirectNode, history: str, reason: str | None, is_moved: bool
 ) -> None:
     scene = Scene(direct_node)
+    await scene.ask("settings", dead_letter_topic="grave" if is_moved else None)
     delivery = await scene.start()
     if history == "cleanup":
         await scene.ask("on-failure", **delivery, name="refund", message={"data": 1})
