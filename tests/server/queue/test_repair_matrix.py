@@ -206,12 +206,15 @@ class Cell:
             await self.ask("ack", receipt=delivery["receipt"])
         return ids.count("j")
 
-    async def fate(self) -> str:
+    async def fate(self, *, force: bool = False) -> str:
         if self.receipt_in_flight:
             await self.ask("nack", receipt=self.receipt_in_flight, delay_ms=0)
         await self.ask("kick")
         before = await self.drain()
-        await (self.node.ask("/queue/redrive", topic=self.grave) if self.grave else self.ask("redrive"))
+        if self.grave:
+            await self.node.ask("/queue/redrive", topic=self.grave, force=force)
+        else:
+            await self.ask("redrive", force=force)
         return {(1, 0): RUNS, (0, 1): DEAD, (0, 0): NEVER}[before, await self.drain()]
 
 
@@ -265,7 +268,8 @@ async def test_export_changes_nothing_and_the_imported_job_has_the_same_fate(
         imported = await whole_state(direct_node, copy.topic)
         assert (await copy.ask("import", messages=messages))["present"] == len(messages), state
         assert await whole_state(direct_node, copy.topic) == imported, state
-        assert await copy.fate() == (DEAD if state == "cancelling" else untouched), state
+        is_buried = state == "cancelling"  # by the import, so it has no position in its key
+        assert await copy.fate(force=is_buried) == (DEAD if is_buried else untouched), state
 
 
 class ShopKey(Caller):

@@ -102,8 +102,8 @@ class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=
     key_position: Annotated[int, Meta(ge=1, le=10**15)] | UnsetType = UNSET
     """Orders a dead letter among those of its ordering key. Without it, a redrive of a letter with a key needs
     `force`."""
-    overtaken: bool = False
-    """Whether it is a dead letter, and a later message of its ordering key is done."""
+    overtaken: bool | UnsetType = UNSET
+    """Given if it is a dead letter, and a later message of its ordering key is done."""
 
 
 class ExportRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -283,5 +283,5 @@ def _exported(topic: Topic, part: _StoredPart, stored: Record) -> ExportedMessag
         notes=message.notes,
         result_notes=result_notes,
         key_position=stored.key_position or UNSET,
-        overtaken=bool(stored.is_overtaken),
+        overtaken=bool(stored.is_overtaken) or UNSET,
     )
