@@ -64,9 +64,10 @@ async def test_failed_refresh_raises_keeps_the_value_and_releases_its_lease(
         assert direct.get(*direct.keys(f"simpul:*:{key}")) == b"%d~0.0..0.0 1" % version
 
 
-def test_refresh_with_a_ttl_of_zero_keeps_the_old_value(sp, name, caching):
+def test_refresh_with_a_ttl_of_zero_removes_only_the_value_of_a_cached_function(sp, name, caching, request):
     sp.put(key := name(), 1)
-    assert (caching(sp, key, lambda: 2, lambda _: 0).refresh(), sp.get(key, strong=True)) == (2, 1)
+    left = None if request.node.callspec.params["caching"] == "cached" else 1
+    assert (caching(sp, key, lambda: 2, lambda _: 0).refresh(), sp.get(key, strong=True)) == (2, left)
 
 
 CHANGES = {
