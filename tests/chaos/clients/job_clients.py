@@ -194,7 +194,7 @@ async def _batch_worker(context: RunContext, name: str) -> None:
                 continue
             await _answer(session, "bury", taken)
             if session.rng.random() < 0.5:
-                await session.ask("/queue/redrive", {}, keep={"redriven": "redriven"})
+                await session.ask("/queue/redrive", {"force": True}, keep={"redriven": "redriven"})
     session.client.close()
 
 

@@ -486,7 +486,7 @@ async def _drain(session: QueueSession) -> None:
                 await session.acknowledge(one)
         if taken:
             continue
-        await session.ask("/queue/redrive", {}, keep={"redriven": "redriven"})
+        await session.ask("/queue/redrive", {"force": True}, keep={"redriven": "redriven"})
         of = f"?subscription={session.subscription}" if session.subscription else ""
         state = await session.client.look(random_node(session.rng), f"/queue/{session.topic}{of}")
         if state and not any(state[name] for name in STATES):
