@@ -72,6 +72,11 @@ class FaultyMember(FillableDisk, GroupMember):
         super().__init__(folder, variant.flavour, *arguments, *user, *options)
         self.address = f"{variant.host}:{tls_port if variant.has_tls else self.port}"
 
+    def allow_fsync_reports(self) -> None:
+        """Gives the restricted user its optional permissions, until the next restart."""
+        with self.client() as client:
+            client.execute_command("ACL", "SETUSER", _USER, "+config|get", "+latency|history")
+
     @property
     def log_text(self) -> str:
         return (self.folder / "server.log").read_text()

@@ -10,9 +10,8 @@ import shutil
 import sys
 import tempfile
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from contextlib import ExitStack, closing
-from functools import partial
 from itertools import pairwise
 from pathlib import Path
 from statistics import mean
@@ -23,8 +22,8 @@ from simpul import Simpul
 from simpul_server.decisions.leader.group.core.failing_copies import PAUSE_S_MAX
 from simpul_server.decisions.leader.group.core.slow_disks import RECOVERY_S
 from tests.chaos.second_faults.workload import is_lost
-from tests.chaos.up_cluster import Ledger, UpCluster, locust, locust_requests
-from tests.harness.support import START_MOST_S
+from tests.chaos.up_cluster import Ledger, UpCluster, locust, locust_history, locust_requests
+from tests.harness.support import START_MOST_S, wait_until
 
 BEFORE_S = 10
 GOAL_S = 15
@@ -60,38 +59,41 @@ class Phase(NamedTuple):
         return f"| {self.name} | {self.before:.0f} | {first:.0f} | {self.settled:.0f} | {back} |"
 
 
-def _rates(folder: Path, seconds: int) -> list[float]:
-    """Watches locust for so long. It writes its counts once a second."""
+def _rates(folder: Path, began_s: int, seconds: int) -> list[float]:
+    """The successful requests in each second from that time of the wall clock. locust flushes its file only now and
+    then, and skips a second when it is busy."""
+    wait_until(lambda: locust_history(folder)[-1].at_s >= began_s + seconds, "locust to write its counts")
+    history = locust_history(folder)
 
-    def successes() -> int:
-        sent, failed = locust_requests(folder)
-        return sent - failed
+    def successes_until(at_s: int) -> float:
+        before = next((counts for counts in reversed(history) if counts.at_s < at_s), history[0])
+        after = next(counts for counts in history if counts.at_s >= at_s)
+        share = (at_s - before.at_s) / max(after.at_s - before.at_s, 1)
+        return before.successes + share * (after.successes - before.successes)
 
-    began_s, counts = time.monotonic(), [successes()]
-    for second in range(1, seconds + 1):
-        time.sleep(max(0, began_s + second - time.monotonic()))
-        counts.append(successes())
-    return [after - before for before, after in pairwise(counts)]
+    totals = map(successes_until, range(began_s, began_s + seconds + 1))
+    return [after - before for before, after in pairwise(totals)]
 
 
 def _sicken(cluster: UpCluster, port: int, folder: Path, *, fsync_ms: float, fault_s: int) -> list[Phase]:
     """Returns when the server is in sync again."""
     role = "primary" if cluster.wait_until_in_sync()[0] == port else "replica"
     data = cluster.folder_of_server(port)
-    before = mean(_rates(folder, BEFORE_S))
-    faults: dict[str, Callable[[], None]] = {
-        "slow": partial(cluster.disk.slow_down, fsync_ms, data),
-        "full": partial(cluster.disk.fill, data),
-    }
-    phases = []
-    for name, begin in faults.items():
-        cluster.disk.heal()
-        begin()
-        phases.append(Phase(f"{data.name}, at first a {role}: {name}", before, _rates(folder, fault_s)))
-        print(phases[-1], flush=True)
+    time.sleep(BEFORE_S + 1)
+    slow_at_s = round(time.time())
+    cluster.disk.slow_down(fsync_ms, data)
+    time.sleep(fault_s)
+    full_at_s = round(time.time())
+    cluster.disk.heal()
+    cluster.disk.fill(data)
+    time.sleep(fault_s)
     cluster.disk.heal()
     cluster.wait_until_in_sync(_RETURN_S_MAX)
-    return phases
+    before = mean(_rates(folder, slow_at_s - BEFORE_S, BEFORE_S))
+    return [
+        Phase(f"the {role} at port {port}: slow", before, _rates(folder, slow_at_s, fault_s)),
+        Phase(f"port {port}: then full", before, _rates(folder, full_at_s, fault_s)),
+    ]
 
 
 def run(folder: Path, *, disks: int, users: int, fsync_ms: float, fault_s: int) -> list[str]:
@@ -112,7 +114,9 @@ def run(folder: Path, *, disks: int, users: int, fsync_ms: float, fault_s: int) 
                 in_sync = [port for port in cluster.wait_until_in_sync() if port in ports]
                 port = in_sync[0] if len(ports) == len(cluster.nodes) else in_sync[-1]
                 ports.remove(port)
-                phases += _sicken(cluster, port, folder, fsync_ms=fsync_ms, fault_s=fault_s)
+                of_disk = _sicken(cluster, port, folder, fsync_ms=fsync_ms, fault_s=fault_s)
+                print(*of_disk, sep="\n", flush=True)
+                phases += of_disk
         is_lock_lost = is_lost(hold)
         cluster.disk.set_fsync_ms(0)
         lost_publishes, lost_puts = ledger.lost_publishes(), ledger.lost_puts()

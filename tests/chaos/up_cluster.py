@@ -13,7 +13,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from http.client import HTTPException
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import redis
 
@@ -195,9 +195,28 @@ def locust(nodes: Sequence[Node], users: int, folder: Path) -> Iterator[None]:
         process.wait()
 
 
-def locust_requests(folder: Path) -> tuple[int, int]:
-    """How many requests locust has sent, and how many of them have failed."""
+class Counts(NamedTuple):
+    """locust's requests from its start until a second of the wall clock."""
+
+    at_s: int
+    sent: int
+    failed: int
+
+    @property
+    def successes(self) -> int:
+        return self.sent - self.failed
+
+
+def locust_history(folder: Path) -> list[Counts]:
     path = folder / "locust_stats_history.csv"
     complete_lines = path.read_text().split("\n")[:-1] if path.exists() else []
-    rows = list(csv.DictReader(complete_lines))
-    return (int(rows[-1]["Total Request Count"]), int(rows[-1]["Total Failure Count"])) if rows else (0, 0)
+    return [
+        Counts(int(row["Timestamp"]), int(row["Total Request Count"]), int(row["Total Failure Count"]))
+        for row in csv.DictReader(complete_lines)
+    ]
+
+
+def locust_requests(folder: Path) -> tuple[int, int]:
+    """How many requests locust has sent, and how many of them have failed."""
+    history = locust_history(folder)
+    return (history[-1].sent, history[-1].failed) if history else (0, 0)

@@ -119,7 +119,7 @@ def _only_delays(world: World, stalled: Sequence[FaultyDiskMember] = ()) -> Iter
 def group_disk_of_primary_is_slow(world: World, _: random.Random) -> None:
     primary = world.primary
     with _lock_kept(world):
-        primary.disk.slow_down(SICK_FSYNC_MS)
+        _slow_down(world, primary)
         wait_for_successor(world, primary)
         wait_for_detail(world, primary, _LEFT_OUT)
     _heal_and_restart(primary)
@@ -129,7 +129,7 @@ def group_disk_of_primary_is_slow(world: World, _: random.Random) -> None:
 def group_disk_of_replica_is_slow(world: World, rng: random.Random) -> None:
     replica = rng.choice(in_sync(world)[1:])
     with no_failover(world), _lock_kept(world):
-        replica.disk.slow_down(SICK_FSYNC_MS)
+        _slow_down(world, replica)
         wait_for_detail(world, replica, _LEFT_OUT)
         _heal_and_restart(replica)
 
@@ -139,7 +139,7 @@ def group_primary_dies_beside_slow_replica(world: World, rng: random.Random) -> 
     """The minimum then needs the replica that was left out."""
     primary, *replicas = in_sync(world)
     slow = rng.choice(replicas)
-    slow.disk.slow_down(SICK_FSYNC_MS)
+    _slow_down(world, slow)
     wait_for_detail(world, slow, _LEFT_OUT)
     primary.kill()
     assert wait_for_successor(world, primary) is not slow
@@ -173,6 +173,12 @@ def group_restart_with_full_disk(world: World, rng: random.Random) -> None:
 
     wait_until(accepts_writes, "a write")
     _heal_and_restart(full)
+
+
+def _slow_down(world: World, server: FaultyDiskMember) -> None:
+    for member in world.group.servers:
+        member.allow_fsync_reports()
+    server.disk.slow_down(SICK_FSYNC_MS)
 
 
 def _heal_and_restart(server: FaultyDiskMember) -> None:
