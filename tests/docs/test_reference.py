@@ -125,7 +125,7 @@ OTHER_WORDS = {
     # the TypeScript client's own error codes
     *("job_cancelled", "job_failed", "job_pending", "no_answer", "not_a_node", "time_limit_exceeded"),
     *("client_closed", "step_failed", "transformer_mismatch", "worker_stopped"),
-    *("id_taken", "other_task", "own_id"),
+    *("id_taken", "other_task", "other_arguments", "own_id"),
     *("execute_child_workflow", "retries_allowed", "start_workflow"),  # of Temporal and DBOS
     "auth_basic",  # of nginx
     "priority_steps",  # of Kombu

@@ -39,7 +39,10 @@ test("coalescing jobs and ticks replace the undelivered one of their task and ke
   assert.deepEqual([jobs[0].id === jobs[1].id, jobs[0].id === jobs[2].id], [false, true]);
   await assert.rejects(tasks.enqueue("a", [], { ...options, maxDelayMs: 1 }), /max_delay_ms|maxDelayMs/);
   await tasks.schedule("sync", "a", [3], { everyMs: 3_600_000, paused: true, key: "doc", coalesce: true });
-  assert.equal((await sp.call("/queue/run-schedule", { topic: "coalescing", name: "sync" })).id, jobs[0].id);
+  const now = await tasks.enqueue("a", [4], { key: "doc", coalesce: true });
+  assert.notEqual(now.id, jobs[0].id);
+  assert.equal((await sp.call("/queue/run-schedule", { topic: "coalescing", name: "sync" })).id, now.id);
+  assert.deepEqual((await jobs[0].status()).message.data.args, [3]);
   await tasks.unschedule("sync");
 });
 

@@ -69,7 +69,7 @@ def test_arguments_and_results_keep_their_types(sp: Simpul, name: Name, start_wo
     assert (status.state, status.task, status.attempts, status.progress) == ("done", "postpone", 1, {"days": 3})
     assert status.enqueued_at - 0.001 <= status.started_at <= status.finished_at
     assert not job.cancel()
-    assert sp.enqueue(topic, "postpone", id="o-7").is_duplicate
+    assert sp.enqueue(topic, "postpone", status.args, status.kwargs, id="o-7").is_duplicate
     assert sp.enqueue(topic, "shop.nothing", keep=60, at=datetime.now(UTC) - timedelta(1)).result(DEADLINE_S) is None
 
 
