@@ -60,7 +60,8 @@ class FlowWaits:
     def _end_of_window(self, per_s: float) -> float:
         """When the oldest deliveries leave a rate's window. Those of other consumers have left it after `per_s`."""
         now = clock.steady_s()
-        times = [at for at in self._fixture._drained_at if at + per_s + _TICK_S > now] or [now]
+        drained_at: tuple[float, ...] = self._fixture._drained_at
+        times = [at for at in drained_at if at + per_s + _TICK_S > now] or [now]
         return max(at for at in times if at <= times[0] + per_s / _BUCKETS_PER_WINDOW) + per_s + _TICK_S
 
     def _ends_of_pauses(self, state: dict[str, Any]) -> Iterator[float]:

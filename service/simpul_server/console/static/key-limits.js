@@ -1,10 +1,10 @@
-// The ordering keys of a topic that have limits of their own, and the form that changes them.
+// The ordering keys of a topic that have limits of their own or are paused, and the forms that change that.
 
 import { html, useState } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
 import { post } from "./api.js";
 import { useCursor, useLive } from "./live.js";
-import { Name, NameFilter, Table, count, plural, titleOf } from "./parts.js";
+import { Name, NameFilter, Table, count, duration, moment, plural, titleOf } from "./parts.js";
 import { numberOf } from "./setting-values.js";
 
 const HINTS = {
@@ -14,10 +14,10 @@ const HINTS = {
 const NAMES = Object.keys(HINTS);
 const EVERY_MS = 10_000;
 
-/** The limits that apply to an ordering key: its own, or else those in the topic's `settings`. */
+/** The limits that apply to an ordering key: its own, or else those in the topic's `settings`. Also whether it is `paused`. */
 export async function limitsOf(about, key, settings) {
   const [own] = (await post("/queue/key-limits", { ...about, key })).limits;
-  return Object.fromEntries(NAMES.map((name) => [name, own?.[name] ?? settings[name]]));
+  return { ...Object.fromEntries(NAMES.map((name) => [name, own?.[name] ?? settings[name]])), paused: own?.paused };
 }
 
 /** Changes the limits of the key `limited`, or asks for a key. Only fields that the user has changed are sent. */
@@ -40,6 +40,32 @@ export function ChangeKeyLimits({ about, limited, onDone }) {
   <//>`;
 }
 
+export function PauseKey({ about, onDone }) {
+  const pause = async (values, post) => {
+    const paused_for_ms = numberOf("paused_for_ms", values.duration.trim()) ?? undefined;
+    if (paused_for_ms === 0) throw new Error("A pause must last longer than 0 ms.");
+    await post("/queue/configure-keys", { ...about, limits: [{ key: values.key, paused: true, paused_for_ms }] });
+    return `${values.key} is paused ${paused_for_ms ? `for ${duration(paused_for_ms)}` : "until it is resumed"}.`;
+  };
+  const question = `Stop the deliveries of one ordering key of ${titleOf(about)}. Its messages wait in order, and use no attempt.`;
+  return html`<${Action} label="Pause a key" question=${question} fields=${[{ name: "key", title: "Ordering key" }]} run=${pause} onDone=${onDone}>
+    <label>For how long <input name="duration" autocomplete="off" /><small>Such as 30 min. Empty means until it is resumed.</small></label>
+  <//>`;
+}
+
+function ResumeKey({ about, limited: { key }, onDone }) {
+  const resume = async (_values, post) => {
+    await post("/queue/configure-keys", { ...about, limits: [{ key, paused: false }] });
+    return `${key} is resumed.`;
+  };
+  return html`<${Action} label="Resume" question=${`Deliver the messages of the key ${key} again?`} run=${resume} onDone=${onDone} />`;
+}
+
+function pauseOf({ paused, paused_until_ms }) {
+  if (!paused) return "–";
+  return paused_until_ms ? `until ${moment(paused_until_ms)}` : "until it is resumed";
+}
+
 export function KeyLimits({ about, total, changes, onChange }) {
   const [key, setKey] = useState("");
   const [cursor, pager] = useCursor([key]);
@@ -53,7 +79,9 @@ export function KeyLimits({ about, total, changes, onChange }) {
     <${Table} label="Limits of keys" rows=${rows} error=${error} idOf=${(row) => row.key} none=${key ? "This key has no limits of its own." : "This page has no keys."} columns=${[
       ["Key", (row) => html`<${Name}>${row.key}<//>`],
       ...NAMES.map(limitColumn),
-      ["Action", (row) => html`<${ChangeKeyLimits} about=${about} limited=${row} onDone=${onChange} />`],
+      ["Paused", pauseOf],
+      ["Action", (row) => html`<div class="actions"><${ChangeKeyLimits} about=${about} limited=${row} onDone=${onChange} />
+        ${row.paused && html`<${ResumeKey} about=${about} limited=${row} onDone=${onChange} />`}</div>`],
     ]} />
     ${(cursor || page?.cursor) && pager(page?.cursor, rows)}</section>`;
 }
