@@ -16,7 +16,7 @@ _REASONS = {
     "cache/filling.py:Filler.refreshed:boundary:1": "two readings of a clock are never equal",
     "cache/near/freshness.py:Freshness.compared:boundary:1": "it begins at the version that it has reached",
     "cache/get.py:get:never:5": "the same answer is made by a longer way",
-    "cache/get_many.py:_read_by_partition:never:3": "a single call does not need its task",
+    "cache/get_many.py:_read_by_partition:never:4": "a single call does not need its task",
     "cache/touch.py:touch:boundary:1": "a life that was just extended is not over",
     "decisions/status/inspection.py:_inspect:never:1": "a link that knows no incarnation refuses the next call",
     "decisions/generations/core/verdict.py:_is_expected:boundary:1": "equal is no loss",
