@@ -62,7 +62,7 @@ def test_every_field_arrives(sp: Simpul, name: Name, nodes: list[NodeProcess]) -
     assert (new.schedules(), new.status().settings) == (old.schedules(), old.status().settings)
     nodes[0].post("/queue/kick", {"topic": new.name, "ids": ["retried"]})
     assert drained(new) == ["urgent", "exact", "retried", "behind"]
-    assert (new.redrive(), drained(new), new.find("dead").state) == (1, ["dead"], "done")
+    assert (new.redrive(force=True), drained(new), new.find("dead").state) == (1, ["dead"], "done")
     assert drained(sp.topic(new.name, subscription="passing")) == ["both"]
     assert [one.data for one in sp.topic(new.name, subscription="lasting").consume(2)] == ["both", "one"]
 

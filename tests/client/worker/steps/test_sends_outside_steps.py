@@ -357,7 +357,7 @@ def test_replay_keeps_a_job_whose_failure_was_handled(sp: SimpulFixture) -> None
     assert ids == ids[:1] * 2
 
 
-def test_job_without_a_journal_does_not_ask_for_one(sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_job_without_steps_asks_for_its_journal_only_after_a_failure(sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch) -> None:
     paths = []
 
     def recording(request: Any, *args: Any, **kwargs: Any) -> Any:
@@ -370,11 +370,12 @@ def test_job_without_a_journal_does_not_ask_for_one(sp: SimpulFixture, monkeypat
     def welcome(job: RunningJob) -> None:
         sp.topic("mails").publish("ada")
         if job.attempt == 1:
+            paths.append("failure")
             raise ConnectionError
 
     start(sp, welcome)
     assert len(run_to_end(sp, 1)) == 2
-    assert paths == []
+    assert paths == ["failure", "/queue/steps"]
 
 
 def test_redriven_job_does_not_publish_again_in_its_first_attempt(sp: SimpulFixture) -> None:
