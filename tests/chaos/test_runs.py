@@ -41,7 +41,7 @@ def test_replication_group_needs_no_operator_after_a_power_cut(name: str, tmp_pa
         "group_disk_of_primary_is_slow",
         "group_disk_of_replica_is_slow",
         "group_primary_dies_beside_slow_replica",
-        "group_copies_on_full_disk",
+        "group_copies_fail_on_full_disk",
         "group_restart_with_full_disk",
     ],
 )

@@ -148,7 +148,7 @@ def group_primary_dies_beside_slow_replica(world: World, rng: random.Random) -> 
 
 
 @group_nemesis(DISKS)
-def group_copies_on_full_disk(world: World, rng: random.Random) -> None:
+def group_copies_fail_on_full_disk(world: World, rng: random.Random) -> None:
     replica = rng.choice(in_sync(world)[1:])
     with no_failover(world):
         replica.disk.fill()
