@@ -47,6 +47,10 @@ for _, key in ipairs(redis.call("KEYS", "*")) do
     for at = 1, #all, 2 do
       local head, ends_at, rest = string.match(all[at + 1], "^([%d.]+\t%d )([1-9]%d*)( .*)$")
       if head then
+        -- The time from a publish to its expiry shows whether that comes from the retention, so it must not change.
+        head = string.gsub(head, "^(%d+)\t", function(published_ms)
+          return string.format("%.0f\t", math.max(published_ms - ms, 0))
+        end)
         redis.call("HSET", key, all[at], head .. string.format("%.0f", ends_at - ms) .. rest)
       end
       local reason, claimed_until = string.match(all[at + 1], "^(%Z*%z)(%d+)$")
