@@ -71,10 +71,11 @@ def test_server_does_not_start_on_doubtful_data_and_leaves_it(tmp_path: Path, fi
     assert all((tmp_path / name).exists() for name in files)
 
 
-@pytest.mark.parametrize("file", ["docker-compose.yml", "replicas.yml"])
-def test_redis_has_the_latency_monitor_of_the_other_set_ups(file: str) -> None:
+@pytest.mark.parametrize(("file", "has_monitor"), [("docker-compose.yml", False), ("replicas.yml", True)])
+def test_only_the_servers_of_a_group_have_the_latency_monitor(file: str, has_monitor: bool) -> None:
+    """Nothing reads that of a single server, and a change of its command makes the upgrade restart it."""
     command = yaml.safe_load((ROOT / "docker" / file).read_text())["services"]["redis"]["command"]
-    assert "--latency-monitor-threshold 50 " in f"{command} "
+    assert ("--latency-monitor-threshold 50 " in f"{command} ") is has_monitor
 
 
 def test_upgrade_script_goes_node_by_node_from_the_last_release() -> None:
