@@ -3,10 +3,9 @@
 import asyncio
 import sys
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
-from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -15,7 +14,7 @@ import redis
 
 from simpul_server.error_registry import StoreNearlyFull
 from simpul_server.settings import redis_url
-from simpul_server.store.connection.dial import dial
+from simpul_server.store.connection.dial import Line, dial
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.large_writes import LargeWrites
 from simpul_server.store.connection.memory_limit import MemoryLimit
@@ -149,19 +148,46 @@ def test_large_write_in_a_group_is_acknowledged_only_when_the_replicas_have_it(t
         assert unconfirmed.json.get("code") in ("outcome_unknown", "store_too_few_replicas")
 
 
-def test_connection_for_large_writes_is_not_used_if_it_reaches_another_process(server: DiskServer) -> None:
+def large_writes_to(server: DiskServer, run_id: str, on_dialed: Callable[[], None] = lambda: None) -> LargeWrites:
     url = redis_url.parse(server.url)
-    open_line = partial(dial, url.server(url.seeds[0]), client_name="test", timeout_s=DEADLINE_S)
-    info = server.kept_client().info()
 
+    async def open_line() -> Line:
+        line = await dial(url.server(url.seeds[0]), client_name="test", timeout_s=DEADLINE_S)
+        on_dialed()
+        return line
+
+    expected = Incarnation(run_id, server.kept_client().info()["master_replid"], "", "master", "", loading=False)
+    return LargeWrites(open_line, expected, address="redis", in_flight_max=9, timeout_s=DEADLINE_S, held_s_max=1)
+
+
+def test_connection_for_large_writes_is_not_used_if_it_reaches_another_process(server: DiskServer) -> None:
     async def connects_to(run_id: str) -> bool:
-        expected = Incarnation(run_id, info["master_replid"], "", "master", "", loading=False)
-        large = LargeWrites(open_line, expected, address="redis", in_flight_max=9, timeout_s=DEADLINE_S, held_s_max=1)
+        large = large_writes_to(server, run_id)
         connection = await large.connection()
         large.close("the test is over")
         return connection is not None
 
-    assert (asyncio.run(connects_to(info["run_id"])), asyncio.run(connects_to("another"))) == (True, False)
+    own_id = server.kept_client().info()["run_id"]
+    assert (asyncio.run(connects_to(own_id)), asyncio.run(connects_to("another"))) == (True, False)
+
+
+def test_connection_for_large_writes_does_not_outlive_a_close_while_it_opens(server: DiskServer) -> None:
+    """It would carry a write to the old primary, and the barrier of the new one would confirm that write."""
+
+    async def outlives_close(*, after_iterations: int) -> bool:
+        dialed = asyncio.Event()
+        large = large_writes_to(server, server.kept_client().info()["run_id"], dialed.set)
+        opening = asyncio.create_task(large.connection())
+        await dialed.wait()
+        for _ in range(after_iterations):
+            await asyncio.sleep(0)
+        large.close("the main connection has ended")
+        await opening
+        connection = await large.connection()
+        large.close("the test is over")
+        return connection is not None
+
+    assert [count for count in range(8) if asyncio.run(outlives_close(after_iterations=count))] == []
 
 
 def test_large_write_reconnects_after_its_connection_alone_was_closed(server: DiskServer, node: NodeProcess) -> None:
