@@ -1,6 +1,6 @@
 """Writes standard error in a thread, so that a reader that has stalled does not block the event loop.
 
-It replaces the stream and not a handler, so it also covers the audit log and whatever a middleware prints.
+It replaces the stream and not a handler, so it also covers the audit log and what a middleware prints there.
 `logging.handlers.QueueHandler` does not fit: it reports a full queue on standard error, which then blocks.
 """
 
@@ -24,7 +24,7 @@ log = logging.getLogger("simpul.node")
 
 QUEUE_BYTES_MAX = 4 << 20
 DRAIN_S = 1.0
-"""How long the end of the process waits for the reader."""
+"""How long the end of the process waits for the reader to take a line."""
 
 
 class _QueuedWriter(io.RawIOBase):
@@ -39,6 +39,7 @@ class _QueuedWriter(io.RawIOBase):
         self._lines: deque[bytes] = deque()
         """The first one stays here while it is being written."""
         self._queued_bytes = 0
+        self._dequeued_lines = 0
         self._unfinished = bytearray()
         """The start of a line, which `print` writes in several parts."""
         self._changed = threading.Condition()
@@ -64,11 +65,19 @@ class _QueuedWriter(io.RawIOBase):
         return len(data)
 
     def drain(self) -> None:
-        if os.getpid() == self._process_id:
-            with self._changed:
-                if self._unfinished:
-                    self._finish_line()
-                self._changed.wait_for(lambda: not self._lines, DRAIN_S)
+        """Waits until the lines so far are written, unless the reader stalls."""
+        if os.getpid() != self._process_id:
+            return
+        with self._changed:
+            if self._unfinished:
+                self._finish_line()
+            end = self._dequeued_lines + len(self._lines)
+            while self._dequeued_lines < end and self._wait_for_next_line():
+                pass
+
+    def _wait_for_next_line(self) -> bool:
+        before = self._dequeued_lines
+        return self._changed.wait_for(lambda: self._dequeued_lines > before, DRAIN_S)
 
     def _finish_line(self) -> None:
         line, self._unfinished = bytes(self._unfinished), bytearray()
@@ -88,6 +97,7 @@ class _QueuedWriter(io.RawIOBase):
             is_written = self._write_whole(line)
             with self._changed:
                 self._queued_bytes -= len(self._lines.popleft())
+                self._dequeued_lines += 1
                 _QueuedWriter.dropped_lines += not is_written
                 self._changed.notify_all()
             has_caught_up = is_written and not self._lines

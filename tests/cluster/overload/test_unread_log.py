@@ -6,13 +6,15 @@ import re
 import subprocess
 import sys
 import threading
+import time
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager, redirect_stderr, suppress
 from pathlib import Path
 from signal import SIGUSR1, SIGUSR2
 
 import pytest
 
+from simpul_server.runtime import queued_stderr
 from tests.harness.metrics import metric
 from tests.harness.support import DEADLINE_S, PATIENT, NodeProcess, redis_server, wait_until
 
@@ -113,3 +115,19 @@ def test_last_lines_before_an_abrupt_exit_are_written(tmp_path: Path) -> None:
         node.process.send_signal(SIGUSR2)
         node.process.wait(DEADLINE_S)
         wait_until(lambda: "last words 999" in node.log.read_text(), "the last line")
+
+
+def test_exit_waits_for_a_reader_that_is_slow_but_keeps_reading(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The last lines say why the node ends. Together, the lines take longer than the wait for a stalled reader."""
+    written = []
+
+    def write_slowly(_: object, line: bytes) -> bool:
+        time.sleep(queued_stderr.DRAIN_S / 100)
+        written.append(line)
+        return True
+
+    monkeypatch.setattr(queued_stderr._QueuedWriter, "_write_whole", write_slowly)
+    with Path(os.devnull).open("w") as device, redirect_stderr(device), queued_stderr.queued_stderr():
+        for number in range(130):
+            print(number, file=sys.stderr)
+    assert written[-1] == b"129\n"
