@@ -1,5 +1,7 @@
 """cache.increment_combined: it adds as cache.increment would, in order, or skips a call."""
 
+from dataclasses import replace
+
 import pytest
 
 from simpul_server.limits import INTEGER_MAX, SCRIPT_READ_BYTES_MAX
@@ -36,6 +38,25 @@ def test_increments_keep_the_tags_and_the_stale_period_of_a_value(run: Runner) -
     run.pass_time(10_001)
     assert sums(run, ("b", 1, 0), ("b", 1, 0)) == [b"1", b"2"], "a stale value counts as absent"
     assert run.redis.pttl(run.key("entry", "b")) == -1
+
+
+def test_increment_sets_the_lifetime_if_the_value_becomes_stale_within_its_group(run: Runner) -> None:
+    script = run.scripts["cache.increment_combined"]
+    # The clock of these tests stands still during a script. This one gains a minute at each reading.
+    ticking = """
+        local readings = 0
+        local function tick(now)
+          readings = readings + 1
+          return { now[1] + 60 * readings, 0 }
+        end
+    """
+    header, _, body = script.source.replace('redis.call("TIME")', 'tick(redis.call("TIME"))').partition("\n")
+    source = f"{header}\n{ticking}{body}"
+    sha = run.redis.script_load(source)
+    run.scripts = {**run.scripts, script.name: replace(script, source=source, sha=sha)}
+    run.put_with_options("a", b"41", 90_000, stale_ms=60_000)
+    assert sums(run, ("a", 1, 0), ("a", 1, 0), ("a", 1, 10_000)) == [b"42", b"1", b"2"]
+    assert run.redis.pttl(run.key("entry", "a")) == -1
 
 
 @pytest.mark.parametrize("stored", [b'7 "1"', b"7 1.0", b"7 %d" % INTEGER_MAX, b"damaged"])
