@@ -55,6 +55,10 @@ test("an increment with an invalid argument joins no group", async (t) => {
   }
 });
 
+test("an increment whose key is undefined is refused for its missing key", async (t) => {
+  await assert.rejects(client(t).sp.cache.increment(undefined), { code: "field_missing" });
+});
+
 test("increments are sent before a later release of a lock", async (t) => {
   const { sp, sent } = await offeredByNode(t);
   const key = `combined-increments/locked/${process.pid}`;
