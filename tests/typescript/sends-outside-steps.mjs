@@ -37,7 +37,10 @@ const SENDS = {
   ],
   "equal publishes": [2, ({ topic }) => Promise.all([topic.publish("ada"), topic.publish("ada")])],
   "large integers": [2, ({ topic }) => topic.publishMany([{ data: 2n ** 60n }, { data: 2n ** 60n + 1n }])],
-  "publishes of more than 1 MiB": [4, ({ topic }) => topic.publishMany(range(4).map(() => ({ data: "a".repeat(4e5) })))],
+  "publishes of more than 1 MiB": [
+    4,
+    ({ topic }) => topic.publishMany(range(4).map(() => ({ data: "a".repeat(4e5) }))),
+  ],
   duplicate: [1, ({ topic }) => topic.publishMany(range(2).map((data) => ({ data, id: "welcome" })))],
 };
 
@@ -218,7 +221,10 @@ for (const [title, optionsOf] of Object.entries({
     assert.equal(await mails.topic.purge("finished"), 7);
     await job.signal("go");
     await job.result();
-    assert.deepEqual(results, [0, 1].map(() => [0, 2, 4, 6, 8, 10, 12]));
+    assert.deepEqual(
+      results,
+      [0, 1].map(() => [0, 2, 4, 6, 8, 10, 12]),
+    );
   });
 }
 
@@ -253,6 +259,33 @@ test("the worker of a dead-letter topic sends a message that the dead job has se
   await isHandled.opened;
   assert.deepEqual(await mails.payloads(), ["order changed", "order changed"]);
 });
+
+for (const isRemovedFirst of [false, true]) {
+  test(`the worker of a dead-letter topic may remove a header ${isRemovedFirst ? "before" : "after"} it sends`, async (t) => {
+    const [mails, isHandled] = [mailbox(t), gate()];
+    const failed = mails.sp.topic(`${mails.topic.name} failed`);
+    const tasks = mails.sp.tasks(`${mails.topic.name} orders`);
+    await tasks.topic.configure({ dead_letter_topic: failed.name });
+    await tasks.enqueue("order", []);
+    const order = async () => {
+      await mails.topic.publish("order changed");
+      await currentJob().step("pay", () => 1);
+      throw new Reject("sold out");
+    };
+    tasks.worker({ order });
+    await failed.configure({ backoff_ms: 1 });
+    failed.worker(async ({ headers, attempt, step }) => {
+      if (isRemovedFirst) delete headers["dead-topic"];
+      await mails.topic.publish("order changed");
+      delete headers["dead-topic"];
+      await step("review", () => 1);
+      if (attempt === 1) throw new Error("once more");
+      isHandled.open();
+    });
+    await isHandled.opened;
+    assert.deepEqual(await mails.payloads(), ["order changed", "order changed"]);
+  });
+}
 
 class Gone {
   message = "gone";

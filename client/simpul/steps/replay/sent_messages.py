@@ -10,10 +10,12 @@ from __future__ import annotations
 import threading
 from collections.abc import Collection, Iterable, Sequence
 from contextlib import AbstractContextManager, suppress
+from functools import cached_property
 
 import msgspec
 
 from simpul.api_types import SENT_RECORDS_BYTES_MAX, OutgoingMessage, RunJournal, StepRequest
+from simpul.common.payload import decode
 from simpul.error import SimpulError
 from simpul.errors import ReceiptExpired
 from simpul.queue.publishing import Published
@@ -101,7 +103,13 @@ class SentMessages:
 
     def digest_of(self, *message: object) -> str:
         """A dead letter keeps its journal, but the worker of a dead-letter topic sends messages of its own."""
-        return digest_of("dead-topic" in self._run.attempt.message.headers, *message)
+        return digest_of(self._is_dead_letter, *message)
+
+    @cached_property
+    def _is_dead_letter(self) -> bool:
+        """Reads the headers as they were delivered, because the job may change those of its message."""
+        headers = self._run.attempt.message._delivery.message.headers
+        return "dead-topic" in (decode(headers) if headers else {})
 
     def digest_of_message(self, topic: str, message: OutgoingMessage, generated: Collection[str]) -> str:
         return self.digest_of("publish", topic, identity_of(message, generated))

@@ -9,7 +9,7 @@ from secrets import token_hex
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, JobFailed, JobPending, Reject, RunningJob, Simpul, TaskCall
+from simpul import AsyncSimpul, JobFailed, JobPending, Message, Reject, RunningJob, Simpul, TaskCall, current_job
 from simpul.api_types import FindRequest
 from simpul.steps.replay import sent_messages
 from simpul.testing import SimpulFixture
@@ -357,7 +357,9 @@ def test_replay_keeps_a_job_whose_failure_was_handled(sp: SimpulFixture) -> None
     assert ids == ids[:1] * 2
 
 
-def test_job_without_steps_asks_for_its_journal_only_after_a_failure(sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_job_without_steps_asks_for_its_journal_only_after_a_failure(
+    sp: SimpulFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
     paths = []
 
     def recording(request: Any, *args: Any, **kwargs: Any) -> Any:
@@ -442,3 +444,27 @@ def test_worker_of_a_dead_letter_topic_sends_a_message_that_the_dead_job_has_sen
     sp.topic("failed").consume(wait=30)[0].nack(0)
     sp.topic("failed").worker(lambda _: sp.topic("mails").publish("order changed") and None)
     assert run_to_end(sp, 1) == ["order changed"] * 2
+
+
+@pytest.mark.parametrize("is_removed_first", [False, True])
+def test_worker_of_a_dead_letter_topic_may_remove_the_headers_of_its_message(
+    sp: SimpulFixture, is_removed_first: bool
+) -> None:
+    def order(job: RunningJob) -> None:
+        sp.topic("mails").publish("order changed")
+        job.step("pay", int)
+        raise Reject("sold out")
+
+    def review(letter: Message[Any]) -> None:
+        if is_removed_first:
+            letter.headers.clear()
+        sp.topic("mails").publish("order changed")
+        letter.headers.clear()
+        current_job().sleep("replies", 60)
+
+    job = start(sp, order)
+    sp.topic(job.topic).configure(dead_letter_topic="failed")
+    sp.drain(retry=True)
+    sp.topic("failed").consume(wait=30)[0].nack(0)
+    sp.topic("failed").worker(review)
+    assert run_to_end(sp) == ["order changed"] * 2

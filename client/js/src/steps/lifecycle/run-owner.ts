@@ -38,6 +38,8 @@ export interface RunOwner {
   onRefusal(error: Error): Promise<unknown> | undefined;
   /** Whether an earlier run may have stored something. */
   readonly hasJournal: boolean;
+  /** By the headers as they were delivered, because the function may change those of its message. */
+  readonly isDeadLetter: boolean;
   /** Called before the run first sends something outside of steps. Undefined for a call of a bulk worker. */
   rememberSends(): SentRecords | undefined;
   /** Warns of what the job has left unread. */

@@ -190,7 +190,7 @@ export class SentMessages implements SendMemory {
 
   /** The worker of a dead-letter topic gets the journal of the dead job, but sends messages of its own. */
   private digestOf(send: Send): string {
-    const sender = "dead-topic" in this.run.owner.message.headers ? "dead letter" : "";
+    const sender = this.run.owner.isDeadLetter ? "dead letter" : "";
     return createHash("sha256").update(sender).update(send.identityOf()).digest("base64url").slice(0, DIGEST_CHARS);
   }
 
