@@ -84,9 +84,9 @@ def test_purge_of_a_long_list_says_that_later_messages_go_too(page: Page, node: 
     node.ok("/queue/publish", topic="many", messages=[{"data": 1}] * 30)
     open_page(page, "topics", "many", "ready")
     expect(page.get_by_role("link", name="Ready 30")).to_be_visible()
-    with asking(page, "Purge", "40 messages removed") as dialog:
+    with asking(page, "Purge", "33 messages removed") as dialog:
         expect(dialog).to_contain_text("The page counted 30. Any that have arrived since are included")
-        node.ok("/queue/publish", topic="many", messages=[{"data": 1}] * 10)
+        node.ok("/queue/publish", topic="many", messages=[{"data": 1}] * 3)
 
 
 def test_removal_of_a_ready_message_leaves_it_once_it_is_a_dead_letter(page: Page, node: NodeProcess) -> None:

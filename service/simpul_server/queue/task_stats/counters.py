@@ -43,7 +43,7 @@ class TaskCounters:
             series = self._series_of((report.topic, subscription or "", runs.task))
             series.done += runs.done
             series.failed += runs.failed
-            series.misfit += runs.misfit
+            series.misfit += runs.misfit or 0
             for times in runs.run_times:
                 series.buckets[bisect_left(_BOUNDS_S, times.mean_ms / 1000)] += times.count
                 series.sum_s += times.count * times.mean_ms / 1000

@@ -3,7 +3,7 @@
 from typing import Annotated
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.names import Name
 
@@ -36,7 +36,7 @@ class TaskRuns(msgspec.Struct, forbid_unknown_fields=True):
     that was suspended, postponed or cancelled is neither done nor failed."""
     run_times: Annotated[list[RunTimes], Meta(max_length=128)] = []
     """Durations of all runs, in groups."""
-    misfit: Annotated[int, Meta(ge=0, le=_COUNT_MAX)] = 0
+    misfit: Annotated[int, Meta(ge=0, le=_COUNT_MAX)] | UnsetType = UNSET
     """Those of the failed runs that were postponed because they do not fit the worker's code."""
 
 
