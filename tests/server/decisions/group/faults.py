@@ -156,7 +156,7 @@ def repairs(world: World) -> Iterator[Event]:
     for server in world.servers:
         if server.is_disk_slow or server.is_disk_full:
             healthy = server._replace(
-                is_disk_slow=False, is_disk_full=False, have_copiesed=False, exits_for_disk=0
+                is_disk_slow=False, is_disk_full=False, have_copies_failed=False, exits_for_disk=0
             )
             yield f"the disk of {server.address} is healthy again", partial(world.with_server, healthy)
         if not server.is_up and server.exits_for_disk <= EXITS_MAX:

@@ -218,7 +218,7 @@ class World(NamedTuple):
         return world._replace(may_need_operator=self.may_need_operator or (command.may_miss_writes and is_in_doubt))
 
     def _change_role(self) -> "World | None":
-        paused = [server.address for server in self.servers if server.have_copiesed]
+        paused = [server.address for server in self.servers if server.have_copies_failed]
         for view, follows in roles.next_changes(self.observed.views, self.log.state, paused):
             is_demoted_primary = not follows and not self.log.state.is_promoting
             world = invariants.without_writes_after_backup(self) if is_demoted_primary else self
@@ -232,9 +232,9 @@ class World(NamedTuple):
                 return self.with_server(source.with_backlog())
             if source is not None and (copied := server.copy_of(source)) != server:
                 if server.is_disk_full and not server.can_continue(source):
-                    if server.have_copiesed:
+                    if server.have_copies_failed:
                         continue
-                    return self.with_server(server._replace(have_copiesed=True))
+                    return self.with_server(server._replace(have_copies_failed=True))
                 if server.is_disk_full and copied.data != server.data:
                     return self.with_server(server.exited_for_disk())
                 is_member = any(member.run_id == server.run_id for member in disks.counted_members(self.log.state))

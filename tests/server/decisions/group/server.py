@@ -49,7 +49,7 @@ class Server(NamedTuple):
     is_disk_slow: bool = False
     is_disk_full: bool = False
     """It then exits at its next write, and stores no full copy."""
-    have_copiesed: bool = False
+    have_copies_failed: bool = False
     """Whether the leader has noticed that. Its pause then lasts until the disk has space."""
     exits_for_disk: int = 0
     """How often it has exited since its disk is full."""
@@ -91,7 +91,7 @@ class Server(NamedTuple):
 
     def restarted(self, data: Data) -> "Server":
         """Without the ids and the offset of its stream, which an append-only file does not keep."""
-        loaded = self.saved()._replace(data=data, needs_full_copy=False, have_copiesed=False)
+        loaded = self.saved()._replace(data=data, needs_full_copy=False, have_copies_failed=False)
         started = loaded._replace(follows=UNASSIGNED, starts=self.starts + 1, promotions=0, is_up=True)
         return started._replace(
             replication_id=started.run_id, earlier_replication_id="", offset=0, has_backlog=False, is_cut_off=False
