@@ -22,7 +22,7 @@ def report(ages_s=(), duration_ms=1000, age_s=0):
     return FsyncReport(age_s, tuple(Fsync(age, duration_ms) for age in ages_s))
 
 
-FAST, SLOW = report(), report(range(10))
+FAST, SLOW, VERY_SLOW = report(), report(range(10)), report(range(0, 60, 3), 3000)
 
 
 def reports(first, primary, last):
@@ -44,7 +44,11 @@ def kept(replicas, state, found, minimum=1):
         (report(range(5), 250), 250),
         (report((1, 3, 5, 7, 9), 2000), 2000),
         (report(range(10), 249), 0),
-        (report(range(4), 2000), 0),
+        (report(range(4), 1000), 0),
+        (report((0, 2, 5, 7), 2500), 2500),
+        (report((0, 4, 8), 4000), 4000),
+        (report((0, 5), 4000), 0),
+        (report((0,), 9000), 0),
         (report((2, 4, 6, 8, 10)), 0),
         (report(range(10), age_s=11), 0),
     ],
@@ -58,6 +62,8 @@ def test_disk_is_slow_with_fsyncs_of_250_ms_in_5_of_the_last_10_seconds(found, s
     [
         pytest.param(FAST, SLOW, FAST, True, id="only the primary is slow"),
         pytest.param(report((3,)), SLOW, report(range(10), 100), True, id="one spike, and a tenth of the time"),
+        pytest.param(FAST, VERY_SLOW, FAST, True, id="each fsync takes 3 s"),
+        pytest.param(VERY_SLOW, VERY_SLOW, FAST, False, id="it does so on a replica too"),
         pytest.param(FAST, FAST, FAST, False, id="Redis is only busy"),
         pytest.param(SLOW, SLOW, SLOW, False, id="all are slow"),
         pytest.param(FAST, SLOW, SLOW, False, id="the successor would wait for a slow replica"),
@@ -100,6 +106,12 @@ def test_slow_replica_leaves_only_beside_a_fast_primary_and_enough_fast_members(
 def test_replica_returns_after_60_seconds_without_being_slow(ages_s, returns):
     found = reports(FAST, FAST, report(ages_s))
     assert ("c" in kept(MEMBERS, with_set(replicas=MEMBERS[:1]), found)) == returns
+
+
+def test_very_slow_replica_stays_out_while_its_next_report_is_pending():
+    """A report waits for two fsyncs, so it serves until it is as old as four."""
+    found = reports(FAST, FAST, VERY_SLOW._replace(age_s=12))
+    assert kept(MEMBERS, with_set(replicas=MEMBERS[:1]), found) == ["a"]
 
 
 def test_slow_replica_returns_at_once_when_the_other_one_is_gone_or_slow():
