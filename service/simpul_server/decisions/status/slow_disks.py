@@ -35,9 +35,13 @@ SHOWN_S = 60.0
 SAMPLE_EVERY_S = 0.005
 QUIET_S = 0.25
 """The sampling of a server ends if it responds for this long without writing."""
-SAMPLING_S_MAX = 5.0
+SAMPLING_S_MAX = 20.0
+"""Each round trip of the login can take two fsyncs, and a verdict needs several more."""
 _SAMPLES_MAX = 400
 _IN_FLIGHT_MAX = 20
+_BUSY_SAMPLE_EVERY_S = 0.1
+"""The time between samples while that many are in flight. Replies wait for an fsync, so without further samples, none
+would be queued when a long one ends."""
 _CALLS: tuple[tuple[Any, ...], ...] = (("TIME",), ("INFO", "persistence"), ("INFO", "commandstats"))
 _COMMANDS = [hiredis.pack_command(call) for call in _CALLS]
 _COMMAND_US = re.compile(rb",usec=(\d+)")
@@ -53,10 +57,13 @@ class SlowDisks:
         self._findings: dict[str, tuple[float, str]] = {}
         """By address: when its disk was last found to be slow, and how."""
 
-    async def current(self) -> dict[str, str]:
-        """By address: a sentence about each server with a slow disk."""
+    async def refresh(self) -> None:
         if steady_s() - self._checked_at_s >= CACHED_S:
             await self._check.refresh(WAIT_S)
+
+    @property
+    def sentences(self) -> dict[str, str]:
+        """By address: a sentence about each server with a slow disk."""
         return {
             address: f"Redis at {address} {problem}."
             for address, (found_at_s, problem) in sorted(self._findings.items())
@@ -107,7 +114,7 @@ async def _sample_until_verdict(multiplexer: Multiplexer) -> Verdict | None:
     in_flight: deque[tuple[float, asyncio.Future[list[Any]]]] = deque()
     try:
         while len(samples) < _SAMPLES_MAX:
-            if len(in_flight) < _IN_FLIGHT_MAX:
+            if len(in_flight) < _IN_FLIGHT_MAX or steady_s() - in_flight[-1][0] >= _BUSY_SAMPLE_EVERY_S:
                 in_flight.append((steady_s(), asyncio.gather(*multiplexer.send_together(_COMMANDS))))
                 multiplexer.flush()
             await asyncio.sleep(SAMPLE_EVERY_S)
@@ -144,4 +151,4 @@ def _is_idle(samples: list[Sample]) -> bool:
     if not samples or samples[-1].is_fsync_pending:
         return False
     first_of_this_size = next(sample for sample in samples if sample.aof_bytes == samples[-1].aof_bytes)
-    return samples[-1].sent_at_s - first_of_this_size.sent_at_s > QUIET_S
+    return samples[-1].time_s - first_of_this_size.time_s > QUIET_S

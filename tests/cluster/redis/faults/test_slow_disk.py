@@ -84,6 +84,20 @@ def test_status_names_a_single_server_with_a_slow_disk(server: DiskServer, tmp_p
             assert f":{server.port} " in wait_until(lambda: details(node, "slow_disk"), "the warning")
 
 
+@pytest.mark.release
+@pytest.mark.parametrize("fsync_ms", [400, 1000])
+def test_status_blames_the_disk_of_a_single_server_that_responds_late(tmp_path: Path, fsync_ms: int) -> None:
+    server = DiskServer(tmp_path / "redis", OWN_FLAVOUR, "--appendonly", "yes", "--appendfsync", "always").start()
+    try:
+        with cluster(tmp_path, server.url, nodes=1) as (node,):
+            server.disk.set_fsync_ms(fsync_ms)
+            with repeated(lambda: node.post("/cache/put", {"key": "k", "value": 1})):
+                wait_until(lambda: "slow disk" in str(node.get("/cluster").json["wrong"]), "the fault to name the disk")
+            server.disk.set_fsync_ms(0)
+    finally:
+        cut_power(server)
+
+
 def test_status_names_only_the_slow_replica_of_a_group_with_the_documented_user(tmp_path: Path) -> None:
     with (
         disk_group(tmp_path, [OWN_FLAVOUR] * 3, *group_options()) as group,
