@@ -12,6 +12,7 @@ from tests.cluster.redis_group.status import (
     require_held,
     wait_for_state,
     wait_for_text,
+    wait_until_on_disk,
 )
 from tests.harness.redis.replication_group import server_states
 from tests.harness.redis.simulated_disk import cut_power
@@ -67,9 +68,10 @@ def test_slow_primary_is_replaced_and_stays_out_of_the_set_until_the_minimum_nee
 
 
 @pytest.mark.release
-def test_slow_replica_leaves_the_set_and_causes_no_failover(disks, disk_node):
+@pytest.mark.parametrize("fsync_ms", [SLOW_MS, 3000])
+def test_slow_replica_leaves_the_set_and_causes_no_failover(disks, disk_node, fsync_ms):
     primary, slow, _ = disks.wait_until_in_sync(disk_node)
-    slow.disk.slow_down(SLOW_MS)
+    slow.disk.slow_down(fsync_ms)
     with writing(disk_node):
         wait_for_text(disk_node, "redis_group", "stays out of the in-sync set")
     states = server_states(disk_node)
@@ -140,3 +142,21 @@ def test_status_names_a_server_that_cannot_report_its_fsyncs_or_has_no_append_on
     )
     in_memory.kept_client().config_set("appendonly", "yes")
     publish(disk_node, "first")
+
+
+def test_members_without_an_append_only_file_keep_confirming_writes_also_after_a_failover(disks, disk_node):
+    """A leader of 0.19.0 has admitted such members. The last step is how a group gets its first file."""
+    primary, *replicas = disks.wait_until_in_sync(disk_node)
+    for replica in replicas:
+        replica.kept_client().config_set("appendonly", "no")
+    wait_for_text(disk_node, "early_warnings", f"{replicas[0].address} is in sync, but it has no append-only file")
+    publish(disk_node, "first")
+
+    primary.kept_client().config_set("appendonly", "no")
+    with_file = max(replicas, key=lambda replica: replica.address)
+    with_file.kept_client().config_set("appendonly", "yes")
+    wait_until_on_disk(with_file)
+    primary.kill()
+    publish(disk_node, "second")
+    assert with_file.info()["role"] == "master"
+    assert message_ids(disk_node) == ["first", "second"]

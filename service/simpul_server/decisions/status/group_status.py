@@ -12,6 +12,7 @@ from simpul_server.decisions.leader.group.core.disks import (
     counted_members,
     has_data_on_disk,
     in_sync_run_ids,
+    is_kept_out,
     lacks_file,
 )
 from simpul_server.decisions.leader.group.core.eligibility import is_eligible, minimum_of
@@ -29,6 +30,9 @@ _DISK_FAILED = (
     "it cannot write to its disk. Its log has the cause: free space or repair the disk, and run `BGREWRITEAOF` there"
 )
 _NO_FILE = "it has no append-only file, but the primary has one, so it stays out of the in-sync set. Set appendonly yes"
+_MEMBER_WITHOUT_FILE = (
+    "it has no append-only file, so a failover to it would leave writes in memory only. Set appendonly yes"
+)
 
 
 class GroupServer(msgspec.Struct, frozen=True):
@@ -153,14 +157,15 @@ def _describe_unassigned(view: ServerView) -> str:
 def _state_of_replica(
     view: ServerView, primary: ServerView, views: list[ServerView], state: State
 ) -> tuple[ServerState, str]:
-    if view.is_linked and lacks_file(view.persistence, primary.persistence):
+    if view.is_linked and is_kept_out(view.run_id, view.persistence, primary.persistence, state):
         return "syncing", _NO_FILE
     if view.is_linked and not _is_on_disk(view, state):
         return "syncing", _describe_unsaved(view)
     if view.is_linked and view.is_backup:
         return "backup", ""
     if view.is_linked and is_eligible(view, state) and view.run_id in in_sync_run_ids(state) and not state.is_promoting:
-        return "in_sync", _describe_disk(view)
+        is_in_memory = lacks_file(view.persistence, primary.persistence)
+        return "in_sync", _MEMBER_WITHOUT_FILE if is_in_memory else _describe_disk(view)
     if view.is_linked:
         return "syncing", "it is catching up"
     detail = f"it has no link to the primary. {LINK_ADVICE}"
@@ -182,7 +187,7 @@ def _obstacles(results: Results, state: State, disks: DiskNotice) -> Iterator[Ad
     servers = describe_servers(results, state, disks)
     # A replica that is not linked may never be, as with a wrong password.
     linked = (view for view in views if view.follows == primary.address and view.is_linked)
-    able = (view for view in linked if not lacks_file(view.persistence, primary.persistence))
+    able = (view for view in linked if not is_kept_out(view.run_id, view.persistence, primary.persistence, state))
     replicas = [view for view in able if not is_left_out(view.address, disks, state)]
     missing = [server.address for server in servers if server.state not in ("primary", "in_sync", "backup")]
     action = f"Start or repair {', '.join(missing)}." if missing else "Add a server whose replica-priority is not 0."
@@ -209,6 +214,8 @@ def _server_problems(results: Results, state: State, disks: DiskNotice) -> Itera
     for server in describe_servers(results, state, disks):
         if server.state == "unused" or server.detail == _NO_FILE:
             yield advice_in(f"{server.address} is not used: {server.detail}")
+        elif server.detail == _MEMBER_WITHOUT_FILE:
+            yield advice_in(f"{server.address} is in sync, but {server.detail}")
         elif server.state == "unreachable":
             yield Advice(f"{server.address} is unreachable from this node.", "Start it, or repair the network to it.")
 

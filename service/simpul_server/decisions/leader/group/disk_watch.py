@@ -4,7 +4,7 @@ from math import inf
 
 import msgspec
 
-from simpul_server.decisions.leader.group.core.disks import counted_members, has_data_on_disk, lacks_file
+from simpul_server.decisions.leader.group.core.disks import counted_members, has_data_on_disk, is_kept_out
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.decisions.replicated.commands import InSync
 from simpul_server.decisions.replicated.standing import Standing
@@ -81,13 +81,13 @@ class DiskWatch:
         return is_on_disk
 
     def _is_proven(self, address: str, probe: Probe, state: State) -> bool:
-        if lacks_file(probe.persistence, self._persistence):
+        run_id = probe.run_id or probe.run_id_if_clock_ahead
+        if is_kept_out(run_id, probe.persistence, self._persistence, state):
             return False
         has_new_backlog = probe.backlog_start > self._suspects.get(address, inf) + 1
         if has_new_backlog and not probe.persistence.is_current:
             return False
         self._suspects.pop(address, None)
-        run_id = probe.run_id or probe.run_id_if_clock_ahead
         is_member = any(member.run_id == run_id for in_sync in state.in_sync for member in in_sync.replicas)
         if is_member and self._full_copies == _logged_full_copies(state):
             return True  # it may have been disconnected, but has continued from its offset

@@ -149,13 +149,14 @@ def best_eligible(observed: Observation, state: State) -> ServerView | None:
 
 
 def best_of(eligible: Iterable[ServerView], observed: Observation) -> ServerView | None:
-    """A server whose full copy the others can load comes first. Then comes the highest offset, because a server
-    that is ahead of the new primary needs such a copy."""
+    """Among servers with a working append-only file, one whose full copy the others can load comes first. Then comes
+    the highest offset, because a server that is ahead of the new primary needs such a copy."""
     return min(
         eligible,
         key=lambda view: (
             view.is_backup,
             view.has_disk_failed,
+            not view.persistence.has_file,
             compatibility_rank(view, observed),
             -view.offset,
             view.address,

@@ -24,9 +24,19 @@ def has_data_on_disk(run_id: str, replication_ids: Collection[str], persistence:
 
 
 def lacks_file(replica: Persistence, primary: Persistence) -> bool:
-    """Whether only the primary has an append-only file. A failover to this replica would leave writes in memory only,
-    so it may not be a member of the set."""
+    """Whether only the primary has an append-only file. A failover to the replica would leave writes in memory only."""
     return primary.has_file and not replica.has_file
+
+
+def is_kept_out(run_id: str, replica: Persistence, primary: Persistence, state: State) -> bool:
+    """Whether a replica may not join the set, because it lacks an append-only file.
+
+    A member stays, and the old primary may follow its successor. Writes could otherwise be refused from one moment to
+    the next, and a failover to the only server with a file would never end.
+    """
+    members = (member.run_id for in_sync in state.in_sync for member in in_sync.replicas)
+    is_in_set = run_id in (*members, *(accepted.run_id for accepted in state.primaries))
+    return lacks_file(replica, primary) and not is_in_set
 
 
 def counted_members(state: State) -> list[Replica]:
