@@ -28,6 +28,7 @@ from tests.lua.runner import (
     Reply,
     Runner,
     delivery_named,
+    pack,
     waiter_of,
 )
 
@@ -137,6 +138,7 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.peek": lambda run: run.call("queue.peek", "topic", state="ready", offset=0, limit=10),
     "queue.export": lambda run: run.call("queue.export", "topic", part="ready", member="", place=0),
     "queue.key_limits": lambda run: run.call("queue.key_limits", "topic"),
+    "queue.key_pauses": lambda run: run.call("queue.key_pauses", "topic", ordering_keys=pack(["k"])),
     "queue.search": lambda run: run.call("queue.search", "topic", cursor=0),
     "queue.finish_times": lambda run: run.call("queue.finish_times", "topic", offset=0, limit=10),
     "queue.dead_groups": lambda run: run.call("queue.dead_groups", "topic", offset=0),

@@ -20,6 +20,7 @@ NEW_SCRIPTS: set[str] = {
     "cache.get_copies_across",
     "cache.increment_combined",
     "queue.force_redrive",
+    "queue.key_pauses",
     "queue.replace_schedule",
 }
 """Scripts that the last release lacks. List one only if no request of that release needs it."""

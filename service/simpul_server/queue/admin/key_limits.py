@@ -1,6 +1,6 @@
 """List the ordering keys that have limits of their own, or are paused."""
 
-from typing import Annotated, Any
+from typing import Annotated
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
@@ -10,14 +10,16 @@ from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import SubscriptionUnknown
+from simpul_server.error_registry import ScriptAbsent, SubscriptionUnknown
 from simpul_server.queue.admin.inspect import check_known
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import CallPriority
 from simpul_server.store.scripts.script_call import Script
 
 KEY_LIMITS = Script("queue.key_limits", priority=CallPriority.NEW_REQUEST)
+KEY_PAUSES = Script("queue.key_pauses")
 _SCAN_BOUNDARY = "0"
 """The cursor with which a scan of Redis begins and ends."""
 
@@ -72,14 +74,19 @@ async def key_limits(queues: QueueContext, request: KeyLimitsRequest) -> KeyLimi
     only_key = b"" if request.key is None else encode_name("key", request.key)
     await check_known(queues, topic)
     page = await queues.scripts.call(KEY_LIMITS, topic, cursor=int(request.cursor or _SCAN_BOUNDARY), key=only_key)
-    limits = [_limited_key(stored) for stored in page.limits]
-    now_ms = page.now_ms if any(limited.paused_until_ms for limited in limits) else UNSET
+    keys = {row.key: LimitedKey(row.key, row.key_concurrency or None, row.key_rate or None) for row in page.limits}
+    now_ms = await _add_pauses(queues, topic, keys) if keys else UNSET
+    limits = [limited for limited in keys.values() if limited.key_concurrency or limited.key_rate or limited.paused]
     return KeyLimitsPage(limits, None if page.cursor == _SCAN_BOUNDARY else page.cursor, now_ms)
 
 
-def _limited_key(stored: Any) -> LimitedKey:
-    limited = LimitedKey(stored.key, stored.key_concurrency or None, stored.key_rate or None)
-    if stored.paused_until_ms:
-        limited.paused = True
-        limited.paused_until_ms = stored.paused_until_ms if stored.paused_until_ms > 0 else UNSET
-    return limited
+async def _add_pauses(queues: QueueContext, topic: Topic, keys: dict[str, LimitedKey]) -> int | UnsetType:
+    """Marks those of the keys that are paused. Returns the time of Redis if any pause has an end."""
+    try:
+        reply = await queues.scripts.call(KEY_PAUSES, topic, ordering_keys=msgspec.msgpack.encode(list(keys)))
+    except ScriptAbsent:  # an upgrade is not activated yet, so no key is paused
+        return UNSET
+    for pause in reply.pauses:
+        keys[pause.key].paused = True
+        keys[pause.key].paused_until_ms = pause.until_ms or UNSET
+    return int(reply.now_ms) if any(pause.until_ms for pause in reply.pauses) else UNSET

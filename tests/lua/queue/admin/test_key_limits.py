@@ -12,7 +12,7 @@ def test_pages_have_every_key_with_limits_and_no_other_field_of_flow(run: Runner
     run.consume()
     listed, cursor, pages = set(), 0, 0
     while cursor or not pages:
-        next_cursor, _now_ms, *rows = run.call("queue.key_limits", "topic", cursor=cursor).fields
-        listed |= {key.decode() for key in rows[::4]}
+        next_cursor, *rows = run.call("queue.key_limits", "topic", cursor=cursor).fields
+        listed |= {key.decode() for key in rows[::3]}
         cursor, pages = int(next_cursor), pages + 1
     assert (listed, pages) == (keys, 2)
