@@ -4,7 +4,7 @@
 -- KEYS: fence outcome queue
 -- ARGV:
 --   changes: packed list of maps with key, and perhaps key_concurrency and key_rate. 0 resets a limit. No key appears twice
---   is_forced?: 1 = set limits even in a topic that has subscriptions and no messages, empty = refuse that
+--   is_forced?: 1 = set limits even for too many keys, or in a topic that has subscriptions and no messages; empty = refuse that
 --   fingerprint?: hash of the request, empty without a request id. It is listed here to keep its position
 --   keep_ms?: how long the outcome is kept, ms
 --   pauses?: packed map from keys of `changes` to their new pauses, empty = none changes. A pause is a map with for_ms, with
@@ -83,8 +83,8 @@ for number, change in ipairs(cmsgpack.unpack(ARGV.changes)) do
   local sets_pause = pauses[change.key] and plan.paused_until
   sets_limit = sets_limit or sets_pause or (change.key_concurrency or 0) > 0 or (change.key_rate or 0) > 0
 end
--- The pauses of nacks may have exceeded the limit already, which must not prevent a reset or a resume.
-if total > math.max(Limits.limited_keys_max, config.key_limits or 0) then
+-- The pauses of nacks may have exceeded the limit already, which must not prevent a reset, a resume or an import.
+if ARGV.is_forced ~= "1" and total > math.max(Limits.limited_keys_max, config.key_limits or 0) then
   return { KEY_LIMITS_FULL, Limits.limited_keys_max }
 end
 if sets_limit and config.subscriptions and ARGV.is_forced ~= "1" and Queue.length(queue) == 0 then
@@ -100,7 +100,8 @@ for _, plan in ipairs(plans) do
     KeySlots.note_changed_limit(queue)
     steps_left = KeySlots.fill_key(queue, plan.key, steps_left)
   end
-  if plan.uses_slots and (plan.raises_rate or plan.shortens_pause) then
+  -- This also applies to a key without messages: its next one would inherit the due time of those that were removed.
+  if plan.raises_rate or plan.shortens_pause then
     steps_left = Rate.end_hold(queue, plan.key, steps_left)
   end
 end

@@ -170,6 +170,20 @@ def test_export_carries_pauses_which_end_at_their_original_time(sp):
     assert delivered(copy) == [("open-1", 1), ("open-2", 1)]
 
 
+@pytest.mark.parametrize("removal", ["purge", "cancel"])
+def test_short_pause_ends_on_time_after_the_messages_of_a_long_one_were_removed(sp, removal):
+    topic = sp.topic("hooks")
+    topic.publish(1, key="acme", id="first")
+    topic.configure_key("acme", paused_for=math.inf)
+    assert delivered(topic) == []
+    assert topic.purge(key="acme") if removal == "purge" else topic.cancel("first")
+    topic.configure_key("acme", paused_for=10)
+    topic.publish(2, key="acme")
+    assert delivered(topic) == []
+    sp.advance(10)
+    assert delivered(topic) == [(2, 1)]
+
+
 def test_each_subscription_has_its_own_pauses(sp):
     topic = sp.topic("hooks")
     mail, audit = topic.subscribe("mail"), topic.subscribe("audit")

@@ -58,7 +58,8 @@ class ConfigureKeysRequest(msgspec.Struct, forbid_unknown_fields=True):
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
     force: bool = False
-    """Whether to set limits even in a topic that delivers only to its subscriptions, as an import does."""
+    """Whether to set limits even for too many keys, or in a topic that delivers only to its subscriptions, as an import
+    does."""
     request_id: RequestId | None = None
 
 

@@ -3,7 +3,7 @@
 import pytest
 
 from simpul_server.limits import KEY_CHANGES_MAX, LIMITED_KEYS_MAX
-from tests.lua.runner import Message, Runner
+from tests.lua.runner import Message, Runner, pack
 
 HOUR_MS = 3_600_000
 RESET = 0
@@ -20,7 +20,7 @@ def limit(run: Runner, key: str, **limits: int) -> None:
 
 
 def listed(run: Runner, key: str = "") -> list[bytes | int]:
-    return run.call("queue.key_limits", "topic", key=key).fields[2:]
+    return run.call("queue.key_limits", "topic", key=key).fields[1:]
 
 
 def test_key_concurrency_of_a_key_overrides_that_of_the_topic_in_both_directions(run: Runner) -> None:
@@ -135,7 +135,7 @@ def test_raising_from_one_slot_is_accepted_for_another_key_and_with_while_runnin
 def test_limit_that_is_not_named_stays(run: Runner) -> None:
     limit(run, "a", key_concurrency=2, key_rate=1_000_000_000)
     limit(run, "a", key_concurrency=RESET)
-    assert listed(run) == listed(run, "a") == [b"a", 0, 1_000_000_000, 0]
+    assert listed(run) == listed(run, "a") == [b"a", 0, 1_000_000_000]
     assert listed(run, "b") == []
 
 
@@ -146,7 +146,7 @@ def test_limits_outlast_messages_and_an_idle_topic_vanishes_with_its_last_limit(
     limit(run, "a", key_concurrency=3)
     run.ack(run.receipt())
     run.process_due()
-    assert listed(run) == [b"a", 3, 0, 0]
+    assert listed(run) == [b"a", 3, 0]
     limit(run, "a", key_concurrency=RESET)
     run.process_due()
     assert run.topics() == set()
@@ -161,3 +161,12 @@ def test_limit_beyond_the_maximum_of_keys_is_refused_and_existing_ones_can_chang
     assert run.configure_keys(added) == ("key_limits_full", [LIMITED_KEYS_MAX])
     limit(run, "k0", key_concurrency=2)
     assert run.configure_keys(added, {"key": "k1", "key_rate": RESET}) == ("ok", [LIMITED_KEYS_MAX])
+
+
+def test_import_restores_more_keys_than_the_maximum_because_nacks_may_have_paused_them(run: Runner) -> None:
+    run.configure(key_rate=1)
+    settings = run.keys_of("topic", "")["settings"]
+    run.redis.set(settings, pack({"key_rate": 1, "key_limits": LIMITED_KEYS_MAX}))
+    change = {"changes": pack([{"key": "new"}]), "pauses": pack({"new": {"for_ms": 60_000}})}
+    assert run.call("queue.configure_keys", "topic", **change).code == "key_limits_full"
+    assert run.call("queue.configure_keys", "topic", is_forced=1, **change) == ("ok", [LIMITED_KEYS_MAX + 1])
