@@ -3,7 +3,7 @@
 import pytest
 
 from tests.lua.queue.dead_letters.letters import SENT, bury, ids
-from tests.lua.runner import CLAIM_MS, SESSION, Message, Runner, published_on
+from tests.lua.runner import CLAIM_MS, SESSION, Message, Runner, out_of_memory, published_on
 
 
 @pytest.mark.parametrize("end", ["refused", "lapsed"])
@@ -69,3 +69,13 @@ def test_a_letter_that_is_ready_again_wakes_a_consumer_and_no_longer_counts_as_d
         run.end_claim(claim, has_moved=False)
     assert len(messages) == 1
     assert run.publish("x~1").fields == [0], "it would be -1 for a dead letter"
+
+
+def test_move_of_a_letter_with_an_ordering_key_ends_above_maxmemory(run: Runner) -> None:
+    run.configure(dead_letter_topic="other")
+    run.publish(Message("a", key="k"))
+    run.hand_back(run.receipt(), reason="bad")
+    claim = run.claim("dead")
+    with out_of_memory(run):
+        assert run.end_claim(claim, has_moved=True) == 1
+    assert run.peek_ids("dead") == []
