@@ -325,6 +325,27 @@ test("topics, schedules and workers are listed across pages", async (t) => {
   assert.deepEqual(await sp.workers(names[0]), []);
 });
 
+test("a redrive by key takes the first letters of a batch", async (t) => {
+  const { sp } = client(t);
+  const topic = sp.topic("batch-by-key");
+  const post = (path, body) => sp.call(path, { topic: topic.name, ...body });
+  const messages = Array.from({ length: 12 }, (_, data) => ({
+    data,
+    key: "a",
+  }));
+  await post("/queue/publish", { messages });
+  for (let left = messages.length; left > 0; left--) {
+    const { receipt } = await post("/queue/consume");
+    await post("/queue/bury", { receipt });
+  }
+  await topic.redrive({ key: "a", max: 3 });
+  const { messages: dead } = await post("/queue/peek", { state: "dead" });
+  assert.deepEqual(
+    dead.map(({ message }) => message.data).sort((a, b) => a - b),
+    [3, 4, 5, 6, 7, 8, 9, 10, 11],
+  );
+});
+
 test("kick, redrive and purge take a key, and rerun without a step sends a kept job again", async (t) => {
   const { sp } = client(t);
   const topic = sp.topic("repaired-by-key");

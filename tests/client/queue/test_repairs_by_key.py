@@ -52,6 +52,23 @@ async def test_async_kick_and_purge_by_key_leave_other_keys(asp: AsyncSimpul, na
     assert (await topic.status()).delayed == 1
 
 
+def test_kick_by_key_keeps_the_order_in_which_messages_were_due(sp: Simpul, name) -> None:
+    topic = sp.topic(name())
+    topic.publish(0, id="last", key="a", delay=900)
+    batch = topic.publish_many(range(12), key="a", delay=600)
+    assert topic.kick(key="a") == 13
+    assert acknowledge_all(topic) == [*(message.id for message in batch), "last"]
+
+
+def test_redrive_by_key_takes_the_first_letters_of_a_batch(sp: Simpul, name) -> None:
+    topic = sp.topic(name())
+    batch = topic.publish_many(range(12), key="a")
+    for _ in batch:
+        topic.consume()[0].bury("broken")
+    assert topic.redrive(3, key="a") == 3
+    assert acknowledge_all(topic) == [message.id for message in batch[:3]]
+
+
 def test_key_cannot_be_combined_with_another_selection(sp: Simpul, name) -> None:
     topic = sp.topic(name())
     for repair in (topic.kick, topic.redrive, topic.purge):

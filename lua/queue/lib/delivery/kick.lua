@@ -10,7 +10,7 @@
 -- A `run` collects what one call finds out:
 --   is_chosen        the given ids of a restart
 --   parent_journals  the old journals of the parents that the request restarts, by id
---   returning        the letters that have yet to ask for their ordering keys
+--   returning        the messages that have yet to ask for their ordering keys. A delayed one has its due time as key_position
 --   old_children, parents  as in the reply
 -- Replies:
 --   OK kicked left unexamined? skipped? unresumable?:array old_children?:bytes parents?:array: kicked messages became ready, and
@@ -70,7 +70,7 @@ local function prepare_job(queue, request, run, id, job, record, force_reason)
   elseif force_reason then
     return force_reason
   end
-  if request.restarts then
+  if request.restarts and new_journal == "" then
     run.parent_journals[id] = old_journal
     for _, group in ipairs(Redrive.forget_run(queue, id, job, old_journal)) do
       table.insert(run.old_children, group)
@@ -87,25 +87,6 @@ local function requeue(queue, letter)
   local position = DeadOrder.note_return(queue, letter.id, letter.key, letter.cleanup_of)
   if Chain.acquire_slots(queue, letter.id, letter.key, letter.cleanup_of, false, position) then
     Message.make_ready_from_now(queue, letter.id, letter.priority)
-  end
-end
-
--- Requeues the letters in the given order, except that those of one ordering key go in the order of their positions.
-local function requeue_in_key_order(queue, letters)
-  local by_key = {}
-  for _, letter in ipairs(letters) do
-    if letter.position then
-      by_key[letter.key] = by_key[letter.key] or {}
-      table.insert(by_key[letter.key], letter)
-    end
-  end
-  for _, of_key in pairs(by_key) do
-    table.sort(of_key, function(left, right)
-      return left.position > right.position
-    end)
-  end
-  for _, letter in ipairs(letters) do
-    requeue(queue, letter.position and table.remove(by_key[letter.key]) or letter)
   end
 end
 
@@ -142,7 +123,7 @@ local function kick_dead(queue, request, run, id)
   if expires_at > 0 then
     redis.call("HSET", messages, id, Record.without_expiry(record))
   end
-  local letter = { id = id, key = key, priority = priority, position = position, cleanup_of = job and job.cleanup_of }
+  local letter = { id = id, key = key, priority = priority, key_position = position, cleanup_of = job and job.cleanup_of }
   if letter.cleanup_of then
     requeue(queue, letter) -- a job that this call restarts must find it in its chain
   else
@@ -152,18 +133,18 @@ local function kick_dead(queue, request, run, id)
 end
 
 -- Ends the delay of one message. Returns "kicked" or "skipped".
-local function kick_delayed(queue, id)
+local function kick_delayed(queue, run, id)
   local delivered, reason = unpack(redis.call("HMGET", queue.messages, Record.delivery_field .. id, Record.reason_field .. id))
   -- A delayed message that has a reason field is claimed (see queue.claim) or held back by a rate limit. It must wait until
   -- that ends.
-  if reason or not redis.call("ZSCORE", queue.delayed, id) then
+  local due_at = not reason and tonumber(redis.call("ZSCORE", queue.delayed, id))
+  if not due_at then
     return "skipped"
   end
   local priority, _, key = Record.attributes_of(ReadBudget.read_record(queue, id))
   redis.call("ZREM", queue.delayed, id)
-  if KeySlots.acquire_after_delay(queue, id, key, delivered) then
-    Message.make_ready_from_now(queue, id, priority)
-  end
+  local key_position = key ~= "" and due_at or nil
+  table.insert(run.returning, { id = id, key = key, priority = priority, key_position = key_position, delivered = delivered })
   return "kicked"
 end
 
@@ -200,7 +181,7 @@ function Kick.run(queue, request)
     if request.are_dead then
       result, why_unresumable = kick_dead(queue, request, run, id)
     else
-      result = kick_delayed(queue, id)
+      result = kick_delayed(queue, run, id)
     end
     if result == "kicked" then
       kicked = kicked + 1
@@ -212,7 +193,13 @@ function Kick.run(queue, request)
       end
     end
   end
-  requeue_in_key_order(queue, run.returning)
+  for _, message in ipairs(DeadOrder.in_key_order(run.returning)) do
+    if request.are_dead then
+      requeue(queue, message)
+    elseif KeySlots.acquire_after_delay(queue, message.id, message.key, message.delivered) then
+      Message.make_ready_from_now(queue, message.id, message.priority)
+    end
+  end
   WaitingConsumers.wake(queue)
 
   local unexamined = wanted - examined

@@ -80,6 +80,21 @@ async def test_letter_that_dies_again_keeps_its_position(direct_node: DirectNode
     assert await delivered(direct_node) == ["z", "a"]
 
 
+@pytest.mark.parametrize("settings", [{"key_concurrency": 3}, {"key_hold": "while_running", "key_concurrency": 3}])
+async def test_letters_return_in_order_from_a_dead_letter_topic_that_has_another(
+    direct_node: DirectNode, settings: dict[str, Any]
+) -> None:
+    await direct_node.ask("/queue/settings", topic="grave", **settings)
+    await direct_node.ask("/queue/settings", topic="t", dead_letter_topic="grave")
+    await kill(direct_node, "a", "b", "c")
+    await send_dead(direct_node)
+    await redrive(direct_node, "grave", max=1)
+    await bury(direct_node, await deliver(direct_node))
+    await send_dead(direct_node)
+    assert await redrive(direct_node, "grave") == {}
+    assert await delivered(direct_node) == ["a", "b", "c"]
+
+
 async def test_redriven_letter_overtakes_only_earlier_letters(direct_node: DirectNode) -> None:
     await kill(direct_node, "a", "b", "c")
     await redrive(direct_node, ids=["b"])

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from tests.harness.in_process.direct_jobs import drain, export, send_dead, signal
 from tests.harness.in_process.direct_node import DirectNode
 
@@ -40,3 +42,15 @@ async def test_redrive_from_a_dead_letter_topic_needs_force(direct_node: DirectN
     assert (await direct_node.ask("/queue/redrive", topic="grave", force=True))["redriven"] == 1
     assert await drain(direct_node) == [[0]]
     assert await dead_letters(direct_node) == [("unread_signals", 0)], "the new job has not received them either"
+
+
+@pytest.mark.parametrize("topic", ["t", "grave"])
+async def test_restart_keeps_the_signals_of_the_letter(direct_node: DirectNode, topic: str) -> None:
+    await direct_node.ask("/queue/publish", topic="t", id="j", data=0)
+    await signal(direct_node, numbered=True)
+    await drain(direct_node)
+    if topic == "grave":
+        await send_dead(direct_node)
+    assert (await direct_node.ask("/queue/redrive", topic=topic, force=True, restart=True))["redriven"] == 1
+    assert await drain(direct_node) == [[0]]
+    assert await dead_letters(direct_node) == [("unread_signals", 0)], "the new job had them, and has not received them"
