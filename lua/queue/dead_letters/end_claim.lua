@@ -15,7 +15,6 @@
 -- This is the last call of a move between topics, after queue.claim has locked the messages here and queue.move_in has tried to
 -- store them at the destination. The claim's end time identifies the claim.
 local Idempotency = require("lib.idempotency")
-local Memory = require("lib.memory")
 local Ending = require("queue.lib.delivery.ending")
 local WaitingConsumers = require("queue.lib.delivery.waiting_consumers")
 local Redrive = require("queue.lib.jobs.redrive")
@@ -53,7 +52,6 @@ local function restore(id, reason)
   Message.make_ready(queue, id, (Record.attributes_of(redis.call("HGET", queue.messages, id) or "")), true)
 end
 
-Memory.ignore_maxmemory(queue.messages)
 -- Go through the ids backwards, so that messages that return to the head of the queue keep their order.
 for at = math.min(#ARGV, FIRST.id + 99), FIRST.id, -1 do -- at most 100, as in queue.claim
   local id = ARGV[at]
