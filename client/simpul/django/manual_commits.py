@@ -6,7 +6,12 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any
 
+from django.db import DatabaseError
 from django.db.transaction import TransactionManagementError
+
+_PQTRANS_INTRANS = 2
+"""libpq's status of a transaction that is open, and has not failed."""
+_ER_CANT_CHANGE_TX_CHARACTERISTICS = 1568
 
 
 class _Hook(partial[None]):
@@ -29,7 +34,12 @@ def has_uncommitted_writes(connection: Any) -> bool:
         return False
     if connection.vendor == "sqlite":  # its driver begins a transaction only for a write
         return bool(connection.connection.in_transaction)
+    if connection.vendor == "mysql" and not _is_in_mysql_transaction(connection):
+        return False
     if connection.vendor == "postgresql":
+        # The query would begin a transaction in an idle connection, and be refused in a failed one.
+        if connection.connection.info.transaction_status != _PQTRANS_INTRANS:
+            return False
         with connection.cursor() as cursor:
             cursor.execute("SELECT txid_current_if_assigned()")
             return cursor.fetchone()[0] is not None
@@ -38,6 +48,19 @@ def has_uncommitted_writes(connection: Any) -> bool:
         "follow. Enqueue it inside transaction.atomic() to publish it at the next commit(), or use a backend with "
         '"ENQUEUE_ON_COMMIT": False to publish it now.'
     )
+
+
+def _is_in_mysql_transaction(connection: Any) -> bool:
+    """MySQL has no variable for this, but refuses the statement in a transaction."""
+    try:
+        with connection.cursor() as cursor:
+            cursor.execute("SET TRANSACTION READ WRITE")
+    except DatabaseError as error:
+        if error.args[:1] == (_ER_CANT_CHANGE_TX_CHARACTERISTICS,):
+            return True
+        raise
+    connection.connection.rollback()  # or the statement would apply to the next transaction
+    return False
 
 
 def on_manual_commit(connection: Any, hook: Callable[[], None]) -> None:
