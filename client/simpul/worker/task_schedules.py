@@ -9,6 +9,7 @@ from functools import partial
 from typing import NamedTuple, TypeVar
 
 from simpul import api_types
+from simpul.common.clock import steady_s
 from simpul.common.output.shell_command import shell_command
 from simpul.error import SimpulError
 from simpul.queue import schedules
@@ -23,6 +24,8 @@ from simpul.worker.registration import RegisteredWorker
 _Result = TypeVar("_Result")
 _RETRY_S = 2.0
 _COMPARE_EVERY_S = 30.0
+_ABSENT_S = 540.0
+"""Somewhat less than the time after which the cluster removes a schedule that no live worker declares."""
 _log = logging.getLogger("simpul")
 
 
@@ -72,11 +75,15 @@ def _declare_all(worker: RegisteredWorker, tasks: list[TaskFunction]) -> Flow[di
 
 
 def _watch(worker: RegisteredWorker, tasks: list[TaskFunction], reported: dict[str, _Mismatch]) -> Flow[None]:
-    """Only warns, because the workers of two releases would overwrite each other for ever."""
+    """Only warns of changes, because the workers of two releases would overwrite each other for ever."""
     topic = worker.topic.name
+    stored = yield from _stored_by_name(worker)
     while True:
+        earlier, read_at = stored, steady_s()
         yield Sleep(_COMPARE_EVERY_S)
         stored = yield from _stored_by_name(worker)
+        if steady_s() - read_at >= _ABSENT_S:
+            yield from _restore(worker, [task for task in tasks if task.name in earlier.keys() - stored.keys()])
         for task in tasks:
             if task.name in stored:
                 warn_of_missing_options(stored[task.name], schedules.request(topic, task.name, None, **task.schedule))
@@ -92,6 +99,16 @@ def _watch(worker: RegisteredWorker, tasks: list[TaskFunction], reported: dict[s
                 mismatch.declared,
             )
         reported = mismatches
+
+
+def _restore(worker: RegisteredWorker, removed: list[TaskFunction]) -> Flow[None]:
+    """For a worker that was frozen or cut off, so that the cluster no longer counted its declarations."""
+    for task in removed:
+        _log.warning(
+            "The schedule %r of %r was removed while this worker was unreachable.", task.name, worker.topic.name
+        )
+    if removed:
+        yield from _declare_all(worker, removed)
 
 
 def _retry(flow: Callable[[], Flow[_Result]]) -> Flow[_Result]:

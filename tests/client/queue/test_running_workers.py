@@ -14,11 +14,14 @@ import pytest
 from click.testing import CliRunner
 from simpul import AsyncSimpul, NoAnswer, Simpul, TaskCall
 from simpul.cli.main import cli
+from simpul.common import clock
 from simpul.queue.message import Attempt
 from simpul.testing import SimpulFixture, draining
 from simpul.transport.call import Call
+from simpul.transport.flow_driver import Sleep
 from simpul.worker import task_schedules
 from simpul.worker.pipeline.handler_pool import Threads
+from simpul.worker.reporting import heartbeat
 from simpul.worker.worker import Worker
 
 from tests.client.api_keys import create_key
@@ -236,6 +239,27 @@ def test_worker_warns_when_another_release_has_changed_its_schedule(
     assert f"every 86400 s, but this worker declares '{YEARLY}' in UTC" in noticed
 
 
+@pytest.mark.parametrize(("silence_s", "expected"), [(30, []), (600, ["report"])])
+def test_worker_restores_a_schedule_that_was_removed_while_it_was_unreachable(
+    sp: Simpul, name: Name, monkeypatch: pytest.MonkeyPatch, silence_s: int, expected: list[str]
+) -> None:
+    topic = sp.topic(name())
+    sp.task(topic, name="report", cron=YEARLY)(lambda: None)
+    (worker,) = (worker for worker in sp._workers if worker.topic.name == topic.name)
+    watching = task_schedules.maintain(worker)
+
+    def until_next_pause() -> Any:
+        reply = None
+        while not isinstance(request := watching.send(reply), Sleep):
+            reply = yield request
+
+    sp._run(until_next_pause())
+    topic.unschedule("report")
+    monkeypatch.setattr(clock, "moved_s", clock.moved_s + silence_s)
+    sp._run(until_next_pause())
+    assert [schedule.name for schedule in topic.schedules()] == expected
+
+
 @pytest.mark.parametrize(("concurrency", "key"), [(1, None), (2, "customer-7")])
 def test_job_that_blocks_the_job_whose_result_it_awaits_warns(
     *,
@@ -360,3 +384,11 @@ def test_background_workers_import_nothing_that_a_forked_child_would_wait_for(
     sp.enqueue(topic := name(), "job")
     command = [sys.executable, "-c", IMPORTS_OF_THREADS, urls[0], topic]
     assert subprocess.check_output(command, text=True, timeout=DEADLINE_S).split() == []
+
+
+def test_heartbeat_reports_a_schedule_that_the_program_has_set_for_its_task(sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name())
+    report = sp.task(topic, name="report")(lambda: None)
+    topic.schedule("report", report.call(), cron=YEARLY)
+    (worker,) = (worker for worker in sp._workers if worker.topic.name == topic.name)
+    assert heartbeat._registered_tasks(worker).scheduled == ["report"]

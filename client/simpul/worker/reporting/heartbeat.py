@@ -145,12 +145,14 @@ class Heartbeat:
 
 
 def _registered_tasks(worker: RegisteredWorker) -> RegisteredTasks:
-    """From these, the cluster learns that a task no longer declares its schedule."""
+    """From these, the cluster learns that neither a task nor `Topic.schedule` declares the task's schedule."""
+    topic, declared = worker.topic.name, worker.client._declared
     tasks = list(worker.handler.tasks.values()) if isinstance(worker.handler, TaskTable) else []
+    scheduled = [task.name for task in tasks if task.schedule or declared.has_schedule(topic, task.name)]
     return RegisteredTasks(
-        topic=worker.topic.name,
-        scheduled=[task.name for task in tasks if task.schedule] or None,
-        unscheduled=[task.name for task in tasks if not task.schedule] or None,
+        topic=topic,
+        scheduled=scheduled or None,
+        unscheduled=[task.name for task in tasks if task.name not in scheduled] or None,
     )
 
 

@@ -16,8 +16,10 @@ from simpul_server.error_registry import StoreOutOfMemory
 from simpul_server.limits import SCHEDULES_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.jobs.worker_entries import decode_about, pages_of_workers
+from simpul_server.queue.notes import split_notes
 from simpul_server.queue.schedules.list_schedules import SCHEDULES
 from simpul_server.queue.schedules.schedule_spec import Spec, member_of, parse, with_spec
+from simpul_server.queue.schedules.schedule_times import Times
 from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record
@@ -54,11 +56,20 @@ async def check_schedules(queues: QueueContext, topic: Topic, consumer: str, uns
 
 def _is_check_due(stored: Record, now_ms: int) -> bool:
     try:
-        _, spec = parse(stored.spec)
+        times, spec = parse(stored.spec)
     except ValueError:
         return False  # the partition owner logs a schedule that it cannot read
-    headers = msgspec.json.decode(spec.headers) if spec.headers else {}
-    return has_task_mark(headers) and not 0 <= now_ms - spec.checked_ms < _CHECK_EVERY_MS
+    return not 0 <= now_ms - spec.checked_ms < _CHECK_EVERY_MS and _is_from_task_alone(times, spec)
+
+
+def _is_from_task_alone(times: Times, spec: Spec) -> bool:
+    """A starting worker also marks a schedule of `Topic.schedule`. That shows in what no task can declare."""
+    if not has_task_mark(msgspec.json.decode(spec.headers) if spec.headers else {}):
+        return False
+    data, _ = split_notes(spec.data.encode())
+    call = msgspec.json.decode(data)
+    has_arguments = isinstance(call, dict) and (call.get("args") or call.get("kwargs"))
+    return not (has_arguments or spec.key or spec.priority or spec.ttl_ms or times.starts_at_ms or times.ends_at_ms)
 
 
 async def _workers_of(queues: QueueContext, topic: Topic) -> dict[str, Record]:

@@ -29,8 +29,15 @@ CASES: dict[str, tuple[Callable[[int], Workers], int | None]] = {
     "set by hand": (lambda _: {"a": NEW}, None),
     "subscribed": (lambda _: {"a": NEW}, None),
     "stored again": (lambda _: {"a": NEW}, None),
+    "arguments set by hand": (lambda _: {"a": NEW}, None),
+    "key set by hand": (lambda _: {"a": NEW}, None),
 }
 """By the name of a topic: its workers in each minute, and the minute in which its schedule goes."""
+FIELDS: dict[str, dict[str, Any]] = {
+    "set by hand": {"headers": None},
+    "arguments set by hand": {"data": {"task": "report", "args": [7]}},
+    "key set by hand": {"key": "ada"},
+}
 
 
 @pytest.fixture
@@ -45,8 +52,8 @@ async def node(any_server: SteppedRedis) -> AsyncIterator[DirectNode]:
 
 
 async def schedule(node: DirectNode, topic: str) -> None:
-    headers = None if topic == "set by hand" else TASK_MARK
-    await node.ask("/queue/schedule", topic=topic, name="report", data=1, cron="@yearly", headers=headers)
+    fields = {"data": {"task": "report", "args": [], "kwargs": {}}, "headers": TASK_MARK} | FIELDS.get(topic, {})
+    await node.ask("/queue/schedule", topic=topic, name="report", cron="@yearly", **fields)
 
 
 async def beat(node: DirectNode, topic: str, workers: Workers) -> None:
