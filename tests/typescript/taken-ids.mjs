@@ -159,3 +159,15 @@ test("a retry may repeat its enqueue with other arguments, and another job may n
   );
   assert.equal(await other.job.result(), "other_arguments");
 });
+
+test("a retry may repeat an enqueue that it has cancelled, but a second call cannot reuse the id", async (t) => {
+  const timers = client(t).sp.tasks(randomUUID(), { keepMs: 60_000 });
+  const { job } = await durable(t, async (running) => {
+    const timer = await timers.enqueue("timer", [running.attempt], { id });
+    await timer.cancel();
+    if (running.attempt === 1) throw new Retry("once more", { delayMs: 0 });
+    const reuse = () => outcomeOf(timers.enqueue("timer", [3], { id }));
+    return [timer.isDuplicate, await reuse()];
+  });
+  assert.deepEqual(await job.result(), [true, "cancelled"]);
+});

@@ -27,6 +27,8 @@ class StoredSignal(SignalNames, omit_defaults=True, kw_only=True):
     """The JSON in the row of a signal."""
 
     subscription: str | None = None
+    job_task: str | None = None
+    """The task of a job whose row may get a new id, so that the signal can follow it."""
     data: msgspec.Raw | msgspec.UnsetType = msgspec.UNSET
     """It is missing if only the transformer of a TypeScript client could write the data."""
     transformed: msgspec.Raw | msgspec.UnsetType = msgspec.UNSET
@@ -44,7 +46,7 @@ def signal_row_id(job_id: str) -> str:
     return f"{SIGNAL_ID_PREFIX}{int.from_bytes(digest[:16]):0{ID_DIGITS}}"
 
 
-def new_signal_row(queue: Queue, job_id: str, name: str, data: Any) -> Row:
+def new_signal_row(queue: Queue, job_id: str, name: str, data: Any, job_task: str | None = None) -> Row:
     """Raises TypeError or ValueError for a signal that the cluster would never accept, while the caller can still roll
     back.
     """
@@ -60,6 +62,8 @@ def new_signal_row(queue: Queue, job_id: str, name: str, data: Any) -> Row:
         )
     if is_too_deep(msgspec.json.decode(encoded)):
         raise ValueError(f"The signal {name!r} is nested deeper than {DEPTH_MAX} levels. Flatten its data.")
-    signal = StoredSignal(name=name, job_id=job_id, subscription=queue.subscription, data=msgspec.Raw(encoded))
+    signal = StoredSignal(
+        name=name, job_id=job_id, subscription=queue.subscription, job_task=job_task, data=msgspec.Raw(encoded)
+    )
     nonce = f"{secrets.randbelow(10**NONCE_DIGITS):0{NONCE_DIGITS}}"
     return Row(queue.name, signal_row_id(job_id), to_json(signal).decode(), row_clock().next_time(), nonce)

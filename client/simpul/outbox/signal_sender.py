@@ -16,6 +16,8 @@ from simpul.errors import MessageUnknown, ScopeMissing, SubscriptionUnknown
 from simpul.outbox.failures import affects_all_rows, described, log_bad_row
 from simpul.outbox.rows import Row
 from simpul.outbox.signal_rows import StoredSignal, stored_signal
+from simpul.outbox.taken_ids import id_with_task
+from simpul.tasks.taken_ids import comparable_call
 from simpul.tasks.transformed import transformed_task
 from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
@@ -60,6 +62,28 @@ def find(target: Target) -> Flow[Found]:
     return msgspec.json.decode((yield call(request)).body, type=Found)
 
 
+def follow_renames(target: Target, signals: Signals) -> Flow[dict[Target, Signals]]:
+    """Groups the signals to one id by their jobs. Those to a job whose id another task has taken go to its new id."""
+    target_of: dict[str | None, Target] = {None: target}
+    targets: dict[Target, Signals] = {}
+    for row, signal in signals.items():
+        if signal.job_task and signal.job_task not in target_of:
+            target_of[signal.job_task] = yield from _target_with_task(target, signal.job_task)
+        targets.setdefault(target_of[signal.job_task], {})[row] = signal
+    return targets
+
+
+def _target_with_task(target: Target, task: str) -> Flow[Target]:
+    renamed = target._replace(job_id=id_with_task(task, target.job_id))
+    with suppress(*JOB_UNKNOWN):
+        owner, _ = comparable_call((yield from find(target)).message.data)
+        return target if owner == task else renamed
+    with suppress(*JOB_UNKNOWN):  # the other task's job may have ended
+        yield from find(renamed)
+        return renamed
+    return target
+
+
 class SignalSender:
     """Sends the signals to a job in the order of their rows. It warns once of each signal that its job refuses."""
 
@@ -68,6 +92,13 @@ class SignalSender:
 
     def send_committed(self, target: Target, signals: Signals) -> Flow[None]:
         """Sends a caller's signals after the earlier ones, which may be unsent. Raises one of JOB_UNKNOWN."""
+        targets = {target: signals}
+        with suppress(ScopeMissing):  # the API key may only publish
+            targets = yield from follow_renames(target, signals)
+        for job, signals_to_job in targets.items():
+            yield from self._send_committed_to(job, signals_to_job)
+
+    def _send_committed_to(self, target: Target, signals: Signals) -> Flow[None]:
         found = None
         if any(signal.transformed is not msgspec.UNSET for signal in signals.values()):
             found = yield from find(target)

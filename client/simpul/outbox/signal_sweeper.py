@@ -12,7 +12,7 @@ from simpul.outbox.batching import batches, concurrently
 from simpul.outbox.failures import affects_all_rows, described, log_bad_row
 from simpul.outbox.publishing import RowPublisher
 from simpul.outbox.rows import Row
-from simpul.outbox.signal_sender import FINISHED, JOB_UNKNOWN, Signals, Target, by_target, find
+from simpul.outbox.signal_sender import FINISHED, JOB_UNKNOWN, Signals, Target, by_target, find, follow_renames
 from simpul.outbox.store import Query, Send, Store
 from simpul.transport.call import Flow
 
@@ -40,16 +40,22 @@ class SignalSweeper:
                 await self._check_rows(topic, rows)
 
     async def delete_ended(self, topic: str, rows: Sequence[Row]) -> None:
-        """Deletes the signals to jobs whose end a worker has seen. A dead letter first gets those that it lacks."""
+        """Deletes the signals to jobs whose end a worker has seen. A dead letter first gets those that it lacks.
+
+        A signal that names a task needs the cluster's confirmation, because the end may be that of another task's job.
+        """
+        unconfirmed = {row for signals in by_target(rows).values() for row in signals if signals[row].job_task}
 
         async def send_if_dead(target: Target, signals: Signals) -> None:
             with suppress(*JOB_UNKNOWN):
                 found = await self._send(find(target))
                 if found.state == "dead":
                     await self._send(self._sender.send_missing(target, signals, found))
+                if found.state in (*FINISHED, "dead"):
+                    unconfirmed.difference_update(signals)
 
         await self._for_each(by_target(rows), send_if_dead)
-        await self._delete(topic, rows)
+        await self._delete(topic, [row for row in rows if row not in unconfirmed])
 
     async def _check_rows(self, topic: str, rows: Sequence[Row]) -> None:
         obsolete: dict[Target, Signals] = {}
@@ -98,7 +104,8 @@ class SignalSweeper:
             while unhandled:
                 target, signals = unhandled.popleft()
                 try:
-                    await handle(target, signals)
+                    for job, signals_to_job in (await self._send(follow_renames(target, signals))).items():
+                        await handle(job, signals_to_job)
                 except Exception as error:
                     if affects_all_rows(error):
                         unhandled.clear()

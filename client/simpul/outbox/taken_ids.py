@@ -9,15 +9,15 @@ import hashlib
 import logging
 
 from simpul.outbox.rows import NAME_BYTES_MAX, Row, StoredJob
-from simpul.tasks.taken_ids import PUBLISHED_BY
+from simpul.tasks.taken_ids import PUBLISHED_BY, is_same_publisher
 
 _DIGEST_DIGITS = 32
 _log = logging.getLogger("simpul")
 
 
-def id_with_task(row: Row) -> str:
+def id_with_task(task: str, job_id: str) -> str:
     """Every relay must choose the same id, so that the job runs once. `taken-ids.ts` computes the same value."""
-    encoded = f"{row.stored_job().task}:{row.id}".encode()
+    encoded = f"{task}:{job_id}".encode()
     if len(encoded) <= NAME_BYTES_MAX:
         return encoded.decode()
     start = encoded[: NAME_BYTES_MAX - _DIGEST_DIGITS].decode(errors="ignore")
@@ -30,7 +30,7 @@ def log_new_id(row: Row, new_id: str) -> None:
 
 def log_other_arguments(row: Row, job: StoredJob, published_by: str | None) -> None:
     """`published_by` is that of the existing job. A retry that repeats its own call is no error."""
-    if published_by is None or published_by != job.headers.get(PUBLISHED_BY):
+    if not is_same_publisher(published_by, job.headers.get(PUBLISHED_BY)):
         _log.error(
             "%s is dropped from the outbox, because a job of %s with other arguments has its id. Give each call its "
             "own id.",

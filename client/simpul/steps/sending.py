@@ -19,6 +19,7 @@ from simpul.steps.replay.sent_messages import NewMessages, SentMessages
 from simpul.steps.waiting.step_order import current
 from simpul.tasks import jobs
 from simpul.tasks.runtime_client import RuntimeClient, is_async_client
+from simpul.tasks.taken_ids import Caller
 from simpul.transport.call import Flow
 
 
@@ -118,6 +119,13 @@ def signal_once(
         is_stored = yield from signal
         sent.remember(digest, is_stored, outlasts_failure=numbered)
     return is_stored
+
+
+def calling_job() -> Caller | None:
+    if (job := current.get(None)) is None:
+        return None
+    steps = enclosing_steps.get()
+    return Caller(job._run.attempt.message, steps[-1].name if steps else None, job._run.id_uses)
 
 
 def forgotten_message(topic: str, job_id: str) -> OutgoingMessage | None:

@@ -42,7 +42,7 @@ def end_and_forget(note: Any) -> None:
 
 @with_rounded_floats
 def test_relay_that_starts_after_days_runs_only_the_unpublished_rows(
-    sp: Simpul, orm: Orm, note: Any, ran: list
+    sp: Simpul, orm: Orm, note: Any, ran: list, caplog
 ) -> None:
     orm.commit(note.call("old"), note.options(key="ada").call("old, with a key"))
     end_and_forget(note)
@@ -50,6 +50,17 @@ def test_relay_that_starts_after_days_runs_only_the_unpublished_rows(
     with later(3 * DAY_S):
         work_until_empty(sp, orm)
     assert ran == ["unpublished"]
+    assert "are deleted from the outbox" in caplog.text
+
+
+@once
+def test_job_that_a_full_topic_has_dropped_runs_after_days(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
+    note._topic.configure(max_length=1, overflow="drop_oldest")
+    orm.commit(note.call("dropped"))
+    note.enqueue("newer")
+    with later(3 * DAY_S):
+        work_until_empty(sp, orm)
+    assert ran == ["newer", "dropped"]
 
 
 @once

@@ -4,7 +4,7 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from simpul import Simpul
+from simpul import Simpul, current_job
 from simpul.outbox import relay
 from simpul.outbox.rows import NAME_BYTES_MAX
 
@@ -94,3 +94,17 @@ def test_repeat_of_the_task_adds_no_job_and_logs_an_error_for_other_arguments(
     work_until_empty(sp, orm)
     assert ran == ["May"]
     assert ["other arguments" in error for error in set(errors_in(caplog))] == [True] * errors
+
+
+@once
+@pytest.mark.parametrize("transaction", ["transaction", "fatal_transaction"])
+def test_signal_follows_its_job_to_the_new_id(sp: Simpul, orm: Any, note: Any, ship: Any, transaction: str) -> None:
+    pay = sp.task(note.topic, name="pay")(lambda: current_job().wait_for("paid"))
+    shipment = ship.options(id=ID).enqueue()
+    with getattr(orm, transaction)():
+        orm.signal(orm.outbox.enqueue(orm.session, pay.options(id=ID).call()), "paid", 7)
+    with sp.running_workers():
+        wait_until(lambda: f"pay:{ID}" in orm.ids() or orm.ids() == [], "the new id")
+        shipment.result(DEADLINE_S)
+        wait_until(lambda: f"pay:{ID}" not in orm.ids(), "the end of the job")
+    assert sp.job(note.topic, f"pay:{ID}").result(0) == 7

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Callable
+from dataclasses import dataclass
 from typing import Any
 
 import pytest
@@ -180,15 +181,74 @@ def test_retry_may_repeat_its_enqueue_with_other_arguments_and_another_job_may_n
         sp.drain()
 
 
-def test_job_that_cancels_its_own_enqueue_cannot_reuse_the_id_for_other_arguments(sp: SimpulFixture, invoice) -> None:
+@pytest.mark.parametrize("is_in_step", [False, True])
+def test_job_that_cancels_its_own_enqueue_cannot_reuse_the_id_for_other_arguments(
+    sp: SimpulFixture, invoice, is_in_step: bool
+) -> None:
+    def withdraw() -> None:
+        invoice.options(id=ID, delay=600).enqueue(7).cancel()
+
     @sp.task(TOPIC)
     def checkout() -> None:
-        invoice.options(id=ID, delay=600).enqueue(7).cancel()
+        current_job().step("withdraw", withdraw) if is_in_step else withdraw()
+        current_job().sleep("pause", 60)
         invoice.options(id=ID).enqueue(8)
 
     checkout.enqueue()
+    sp.drain()
+    sp.advance(60)
     with pytest.raises(IdTaken, match="other arguments, which is cancelled"):
         sp.drain()
+
+
+@pytest.mark.parametrize("state", ["cancelled", "dead", "expired"])
+def test_retry_may_repeat_an_enqueue_whose_job_has_ended_without_a_result(sp: SimpulFixture, state: str) -> None:
+    invoices = sp.topic("invoices", keep=3600, max_deliveries=1)
+
+    @sp.task(TOPIC, keep=3600)
+    def checkout() -> str:
+        attempt = current_job().attempt
+        job = sp.enqueue(invoices, "invoice", [attempt], id=ID, ttl=30)
+        if attempt == 2:
+            return job.status().state
+        if state == "cancelled":
+            job.cancel()
+        raise Retry(60)
+
+    job = checkout.enqueue()
+    sp.drain()
+    if state == "dead":
+        invoices.consume()[0].bury()
+    sp.advance(60)
+    sp.drain()
+    assert job.result(0) == state
+
+
+@dataclass
+class Filter:
+    tags: set[str]
+    page: int = 1
+
+
+@pytest.mark.parametrize("is_batch", [False, True])
+def test_repeat_is_recognized_by_the_arguments_that_the_function_gets(sp: SimpulFixture, is_batch: bool) -> None:
+    @sp.task(sp.topic(TOPIC, keep=3600))
+    def export(order, where: Filter, copies=1) -> None: ...
+
+    def repeat(*args: Any, **kwargs: Any) -> Any:
+        if is_batch:
+            return sp.batch([export.options(id=ID).call(*args, **kwargs)], then=export.call(0, where)).jobs[0]
+        return export.options(id=ID).enqueue(*args, **kwargs)
+
+    where = Filter({"a", "b"})
+    sp.enqueue(TOPIC, "export", [1, {"tags": sorted(where.tags, key=list(where.tags).index, reverse=True)}], id=ID)
+    sp.drain()
+    assert repeat(1, where).is_duplicate
+    assert repeat(where=where, order=1).is_duplicate
+    assert repeat(1, where, copies=1).is_duplicate
+    for other in [(2, where), ("1", where), (True, where), (1, Filter({"a"})), (1, where, 2)]:
+        with pytest.raises(IdTaken, match="other arguments"):
+            repeat(*other)
 
 
 def test_job_can_enqueue_under_an_id_with_the_most_headers(sp: SimpulFixture, invoice) -> None:

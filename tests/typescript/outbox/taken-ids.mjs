@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { currentJob } from "simpul";
+
 import { until } from "./helpers.mjs";
 import { DAY_MS, ids, shop, sql, untilRows, withoutSweeps } from "./shop.mjs";
 
@@ -114,4 +116,30 @@ test("a marked row from before the last loss of data runs", async (t) => {
   );
   await workUntilEmpty();
   assert.deepEqual(ran, ["lost"]);
+});
+
+test("a job that a full topic has dropped runs after days", async (t) => {
+  const { topic, tasks, outbox, ran, commit, workUntilEmpty } = await shop(t);
+  await topic.configure({ max_length: 1, overflow: "drop_oldest" });
+  await commit("dropped");
+  await outbox.flush();
+  await tasks.enqueue("note", ["newer"]);
+  daysLater(t);
+  await workUntilEmpty();
+  assert.deepEqual(ran, ["newer", "dropped"]);
+});
+
+test("a signal follows its job to the new id", async (t) => {
+  const { db, outbox, tasks, found, work } = await shop(t);
+  const shipment = await tasks.enqueue("ship", [], { id });
+  const job = await db.transaction(async (transaction) => {
+    const job = await outbox.enqueue(transaction, tasks.call("pay", []), { id });
+    await outbox.signal(transaction, job, "paid", 7);
+    return job;
+  });
+  await outbox.flush();
+  await outbox.flush();
+  assert.deepEqual((await found(shipment)).journal?.signals ?? [], []);
+  work({ ship() {}, pay: () => currentJob().waitFor("paid") });
+  assert.equal(await job.result(), 7);
 });

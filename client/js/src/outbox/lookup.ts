@@ -66,8 +66,13 @@ export class Lookup {
     return copies.find(({ hasEnded }) => !hasEnded) ?? copies[0];
   }
 
-  /** When Redis may last have lost data, in seconds since 1970. Infinite if a proxy does not let the relay ask. */
+  /**
+   * When the topic may last have lost a job, in seconds since 1970. Infinite if it has dropped any, because no time of
+   * that is stored, or if a proxy does not let the relay ask.
+   */
   async lastLossAt(): Promise<number> {
+    const state = await this.read();
+    if (state.dropped || (await this.queues(state)).some(([, { dropped }]) => dropped)) return Infinity;
     try {
       const losses = await this.transport.get<Schemas["Emptied"]>("/cluster/emptied", {}, { signal: this.signal });
       return (losses.lost_at_ms ?? Infinity) / 1000;

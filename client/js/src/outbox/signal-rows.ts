@@ -20,10 +20,16 @@ export interface StoredSignal {
   name: string;
   jobId: string;
   subscription: string | undefined;
+  /** The task of a job whose row may get a new id, so that the signal can follow it. */
+  jobTask: string | undefined;
   /** It is missing if only the transformer could write the data. */
   data: string | undefined;
   /** The data for a job that was enqueued with a transformer. */
   transformed: string | undefined;
+}
+
+interface SignalledJob extends Pick<Row, "topic" | "id"> {
+  task: string | undefined;
 }
 
 interface SignalContext {
@@ -39,24 +45,25 @@ export function signalRowId(jobId: string): string {
 }
 
 /** Throws TypeError for a signal that the cluster would never accept, while the caller can still roll back. */
-export function newSignalRow(context: SignalContext, job: Pick<Row, "topic" | "id">, name: string, data: unknown): Row {
-  const { topic, id } = job;
+export function newSignalRow(context: SignalContext, job: SignalledJob, name: string, data: unknown): Row {
+  const { topic, id, task } = job;
   const problem = problemOfNames({ topic, "job's id": id, name });
   if (problem) throw new TypeError(`signal: ${problem}`);
   const members = dataMembers(context, topic, name, data);
-  const text = withMembers(JSON.stringify({ signal: name, job: id }), members.join(","));
+  const text = withMembers(JSON.stringify({ signal: name, job: id, job_task: task }), members.join(","));
   return { topic, id: signalRowId(id), nonce: uniqueBytes(8).toString("hex"), job: text, enqueuedAt: epochS() };
 }
 
 /** Throws if the row cannot be read. */
 export function storedSignal(row: Row): StoredSignal {
-  const { signal, job, subscription } = JSON.parse(row.job) as Record<string, unknown>;
+  const { signal, job, subscription, job_task } = JSON.parse(row.job) as Record<string, unknown>;
   if (typeof signal !== "string" || typeof job !== "string") throw new TypeError("the row names no signal or no job");
   const raw = rawMembers(row.job);
   return {
     name: signal,
     jobId: job,
     subscription: typeof subscription === "string" ? subscription : undefined,
+    jobTask: typeof job_task === "string" ? job_task : undefined,
     data: raw.get("data"),
     transformed: raw.get("transformed"),
   };

@@ -4,11 +4,13 @@ import type { Schemas } from "../common/api";
 import { SimpulError } from "../common/errors";
 import { withMembers } from "../common/json";
 import { newRequestId } from "../common/names";
+import { comparableCall } from "../queue/comparable-call";
 import { isTransformedJob } from "../tasks/transformer";
 import type { Transport } from "../transport/transport";
-import { described, isBadRow } from "./failures";
+import { described, isBadRow, isUnknown } from "./failures";
 import { labelOf, type Row } from "./rows";
 import type { StoredSignal } from "./signal-rows";
+import { idWithTask } from "./taken-ids";
 
 /** The states in which a job accepts no signal. A dead letter accepts them, because it may be redriven. */
 export const FINISHED = ["done", "cancelled", "expired"];
@@ -29,6 +31,20 @@ export class SignalSender {
 
   find({ job }: Target, abort?: AbortSignal): Promise<Schemas["Found"]> {
     return this.transport.post("/queue/find", { ...job, step_results: false }, { signal: abort });
+  }
+
+  /** Groups the signals to one id by their jobs. Those to a job whose id another task has taken go to its new id. */
+  async followRenames(target: Target, abort?: AbortSignal): Promise<Target[]> {
+    const idOf = new Map<string | undefined, string>([[undefined, target.job.id]]);
+    const targets = new Map<string, Target>();
+    for (const entry of target.signals) {
+      const task = entry.signal.jobTask;
+      if (task !== undefined && !idOf.has(task)) idOf.set(task, await this.idOfJobWithTask(target, task, abort));
+      const id = idOf.get(task)!;
+      if (!targets.has(id)) targets.set(id, { job: { ...target.job, id }, signals: [] });
+      targets.get(id)!.signals.push(entry);
+    }
+    return [...targets.values()];
   }
 
   /** Sends the signals that `found` does not show. */
@@ -56,6 +72,17 @@ export class SignalSender {
         this.report(row, described(error));
       }
     }
+  }
+
+  private async idOfJobWithTask({ job }: Target, task: string, abort?: AbortSignal): Promise<string> {
+    const findIfKnown = (id: string) =>
+      this.find({ job: { ...job, id }, signals: [] }, abort).catch((error: unknown) => {
+        if (!isUnknown(error)) throw error;
+      });
+    const newId = idWithTask(task, job.id);
+    const owner = await findIfKnown(job.id);
+    if (owner) return comparableCall(owner.message.data).task === task ? job.id : newId;
+    return (await findIfKnown(newId)) ? newId : job.id; // the other task's job may have ended
   }
 
   private report(row: Row, reason: string): void {

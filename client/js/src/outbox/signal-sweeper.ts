@@ -44,21 +44,28 @@ export class SignalSweeper {
   /**
    * Deletes the signals to jobs whose end a worker has seen. A dead letter first gets those that it lacks.
    * A row that was enqueued after the end is left to the sweeps: it may belong to a new job with that id.
+   * A signal that names a task needs the cluster's confirmation, because the end may be that of another task's job.
    */
   async deleteEnded(topic: string, ended: readonly EndedJob[]): Promise<void> {
     const endedAt = new Map(ended.map(({ id, time }) => [signalRowId(id), time]));
     const all = await this.read(topic, [...endedAt.keys()], Infinity);
     const rows = all.filter(({ id, enqueuedAt }) => enqueuedAt <= endedAt.get(id)!);
     const sender = this.publisher.signalSender;
+    const signals = this.targetsOf(rows).flatMap((target) => target.signals);
+    const unconfirmed = new Set(signals.filter(({ signal }) => signal.jobTask).map(({ row }) => row));
     await this.forEachTarget(rows, async (target) => {
       try {
         const found = await sender.find(target, this.abort);
         if (found.state === "dead") await sender.sendMissing(target, found, this.abort);
+        if (hasEnded(found)) target.signals.forEach(({ row }) => unconfirmed.delete(row));
       } catch (error) {
         if (!isUnknown(error)) throw error;
       }
     });
-    await this.store.delete(topic, rows);
+    await this.store.delete(
+      topic,
+      rows.filter((row) => !unconfirmed.has(row)),
+    );
   }
 
   private async checkRows(topic: string, rows: Row[]): Promise<void> {
@@ -87,8 +94,7 @@ export class SignalSweeper {
     try {
       const found = await signalSender.find(target, this.abort);
       await signalSender.sendMissing(target, found, this.abort);
-      const hasEnded = FINISHED.includes(found.state) || found.state === "dead";
-      return { jobId, rows: hasEnded ? rows : [] };
+      return { jobId, rows: hasEnded(found) ? rows : [] };
     } catch (error) {
       if (!isUnknown(error)) throw error;
       return { jobId, rows: rows.filter((row) => ageS(row) * 1000 >= leastKeepMs), whyUnknown: described(error) };
@@ -109,7 +115,7 @@ export class SignalSweeper {
     const work = async () => {
       for (let target = unhandled.pop(); target; target = unhandled.pop()) {
         try {
-          await handle(target);
+          for (const job of await this.publisher.signalSender.followRenames(target, this.abort)) await handle(job);
         } catch (error) {
           if (!isBadRow(error)) {
             unhandled.length = 0;
@@ -142,4 +148,8 @@ export class SignalSweeper {
   private async read(topic: string, ids: readonly string[], before: number): Promise<Row[]> {
     return ids.length > 0 ? this.store.read(topic, [...new Set(ids)], before) : [];
   }
+}
+
+function hasEnded({ state }: { state: string }): boolean {
+  return FINISHED.includes(state) || state === "dead";
 }

@@ -6,7 +6,7 @@
 
 import { createHash } from "node:crypto";
 import type { Logger } from "../common/log";
-import { PUBLISHED_BY } from "../tasks/taken-ids";
+import { isSamePublisher, PUBLISHED_BY } from "../tasks/taken-ids";
 import { labelOf, type Row, type StoredJob } from "./rows";
 
 const ID_BYTES_MAX = 512;
@@ -26,7 +26,7 @@ export function logNewId(log: Logger, row: Row, newId: string): void {
 
 /** `publishedBy` is that of the existing job. A retry that repeats its own call is no error. */
 export function logOtherArguments(log: Logger, row: Row, job: StoredJob, publishedBy: string | undefined): void {
-  if (publishedBy && publishedBy === job.headers[PUBLISHED_BY]) return;
+  if (isSamePublisher(publishedBy, job.headers[PUBLISHED_BY])) return;
   log.error(
     `${labelOf(row)} is dropped from the outbox, because a job of ${job.task} with other arguments has its id. ` +
       "Give each call its own id.",

@@ -3,11 +3,15 @@
 import { createHash } from "node:crypto";
 import { IdTaken } from "../common/errors";
 import { refusal } from "../common/refusal";
+import { currentScope } from "../common/scope";
 import type { EncodingContext, Enqueued } from "../queue/outgoing";
 import { addIfItFits, PLAIN } from "../queue/publish-span";
 import { jobStorage } from "./message";
 
-/** By this header, a retry of a job recognizes its own call, even if an argument such as a timestamp has changed. */
+/**
+ * By this header, a retry of a job recognizes its own call, even if an argument such as a timestamp has changed.
+ * It names the job, and after a dot the step, if any.
+ */
 export const PUBLISHED_BY = "published-by";
 const ENDED_WITHOUT_RESULT = ["cancelled", "expired", "dead"];
 
@@ -17,15 +21,21 @@ interface Conflict {
   owner: string;
 }
 
+/** How often each run of a job has enqueued under each topic and id. */
+const idUses = new WeakMap<object, Map<string, number>>();
+
 const OWN_ID: Conflict = { reason: "own_id", owner: "the calling job itself" };
 
 /**
  * The context for encoding a job with this id. It adds the header PUBLISHED_BY after those of the hooks, if a job makes
- * the call and the header fits.
+ * the call and the header fits. It also counts that job's use of the id.
  */
-export function withPublisher(context: EncodingContext, id: string | undefined): EncodingContext {
-  const name = id === undefined ? undefined : nameOfCallingJob();
-  if (!name) return context;
+export function withPublisher(context: EncodingContext, topic: string, id: string | undefined): EncodingContext {
+  const job = jobStorage.getStore();
+  if (!job || id === undefined) return context;
+  const uses = idUses.get(job) ?? new Map<string, number>();
+  idUses.set(job, uses.set(`${topic}\n${id}`, (uses.get(`${topic}\n${id}`) ?? 0) + 1));
+  const name = nameOfCaller(job);
   const { hooks, log } = context;
   const headersFor: typeof hooks.headersFor = (topic, given) => {
     const fromHooks = hooks.headersFor(topic, given) ?? {};
@@ -69,11 +79,24 @@ export function isOwnId(topic: string, id: string): boolean {
   return job?.topic === topic && job.id === id;
 }
 
-/** Undefined outside a job. It is a hash, because names can be long. */
-function nameOfCallingJob(): string | undefined {
+/** Whether two values of PUBLISHED_BY name one job. */
+export function isSamePublisher(first: string | undefined, second: string | undefined): boolean {
+  return first !== undefined && first.split(".")[0] === second?.split(".")[0];
+}
+
+/** The value of PUBLISHED_BY. It has hashes, because names can be long. */
+function nameOfCaller(job: { topic: string; id: string }): string {
+  const step = currentScope()?.step;
+  const parts = [`${job.topic}\n${job.id}`, ...(step ? [step.name] : [])];
+  return parts.map((part) => createHash("sha256").update(part).digest("hex").slice(0, 16)).join(".");
+}
+
+/** A job without a result does no work, so only the very call that has enqueued it counts, in a later run. */
+function isOwnCall(topic: string, id: string, state: string, publishedBy: string | undefined): boolean {
   const job = jobStorage.getStore();
-  if (!job) return undefined;
-  return createHash("sha256").update(`${job.topic}\n${job.id}`).digest("hex").slice(0, 16);
+  if (!job) return false;
+  if (!ENDED_WITHOUT_RESULT.includes(state)) return isSamePublisher(publishedBy, nameOfCaller(job));
+  return publishedBy === nameOfCaller(job) && idUses.get(job)?.get(`${topic}\n${id}`) === 1;
 }
 
 function conflictOf(topic: string, { id, existing }: Enqueued): Conflict | undefined {
@@ -83,9 +106,10 @@ function conflictOf(topic: string, { id, existing }: Enqueued): Conflict | undef
   if (!same_task) {
     return { reason: "other_task", owner: task ? `a job of the task ${task}` : "a plain message or another task" };
   }
-  const owner = `a job with other arguments, which is ${state}`;
-  if (!same_call && ENDED_WITHOUT_RESULT.includes(state)) return { reason: state, owner };
-  if (!same_call && !(published_by && published_by === nameOfCallingJob())) return { reason: "other_arguments", owner };
+  if (!same_call && !isOwnCall(topic, id, state, published_by)) {
+    const reason = ENDED_WITHOUT_RESULT.includes(state) ? state : "other_arguments";
+    return { reason, owner: `a job with other arguments, which is ${state}` };
+  }
   // A job repeats its enqueues in each run, and one of them may have been cancelled on purpose since.
   if (state === "cancelled" && !jobStorage.getStore()) return { reason: state, owner: "a job that was cancelled" };
   return undefined;

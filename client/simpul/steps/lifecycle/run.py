@@ -7,11 +7,13 @@ import logging
 import math
 import os
 import threading
+from collections import Counter
 from collections.abc import Callable
 from types import TracebackType
 from typing import Any
 from weakref import ref
 
+from simpul.common.cached_property import cached_property
 from simpul.common.clock import steady_s
 from simpul.common.host.next_iteration import next_iteration
 from simpul.error import AlreadyDone, JobCancelled, SimpulError
@@ -87,6 +89,11 @@ class Run:
         self._scopes: list[object] = []
         self._tasks: set[ref[asyncio.Task[Any]]] = set()
         """The tasks that have called for a step, a sleep or a wait."""
+
+    @cached_property
+    def id_uses(self) -> Counter[tuple[str, str]]:
+        """How often it has enqueued under each topic and id."""
+        return Counter()
 
     # -- steps
 
