@@ -476,8 +476,11 @@ class TopicMachine(World):
         if state == "dead":
             self.expect_redrive(reply, chosen, len(chosen))
             return
+        by_due_time = [message for message in topic.of("delayed") if message in chosen]
         for message in chosen:
-            topic.end_delay(message)
+            first_of_key = next(due for due in by_due_time if due.key == message.key) if message.key else message
+            by_due_time.remove(first_of_key)
+            topic.end_delay(first_of_key)
         assert reply == ("ok", [len(chosen), len(topic.of(state))])
 
     def kick(self, most: int) -> None:
