@@ -581,7 +581,7 @@ def test_matrix_has_every_managing_operation_and_every_state() -> None:
     managing = {
         operation.path.removeprefix("/queue/")
         for operation in operations_in("simpul_server.queue")
-        if Need("queue:manage", "topic") in operation.needs
+        if any(isinstance(need, Need) and need.verb == "queue:manage" for need in operation.needs)
     }
     assert managing - {command.operation for command in COMMANDS.values()} - {"import"} == NOT_REPAIRS, (
         "Add the operation to COMMANDS in this file, or to NOT_REPAIRS if it changes no job's state"

@@ -7,11 +7,14 @@ import msgspec
 from simpul_server.queue.misfits import unmarked
 from simpul_server.queue.steps.journal import FailedAttempt, Journal
 
+HistoryKind = Literal["attempt", "step", "misfit", "rerun", "signal"]
+"""Kind of an event in the history of a job."""
+
 
 class HistoryEvent(msgspec.Struct, omit_defaults=True):
     """A failed attempt of a job or of one of its steps, a rerun, or a signal."""
 
-    kind: Literal["attempt", "step", "misfit", "rerun", "signal"]
+    kind: HistoryKind
     """`attempt` is a failed attempt of the job, and `step` one of a step. `misfit` is a run that was postponed, without
     using an attempt, because the job did not fit its worker's code."""
     at_ms: int

@@ -39,6 +39,8 @@ OF_EVENTS = {"lock.record_events", "lock.note_end", "lock.force_release", "lock.
 OF_A_LIST = {"queue.add_task_counts", "queue.drop_task_counts", "queue.save_report", "queue.heartbeat"}
 """Reports of nodes about topics and workers, which are idempotent."""
 
+OF_A_SCHEDULE = {"queue.replace_schedule"}
+"""It acts only on the definition that the node has read, so a repeat changes nothing."""
 OF_IDLENESS = {"queue.expire_subscription"}
 """It decides by the time of Redis alone, so any node may call it any number of times."""
 OF_EVICTION = {
@@ -72,6 +74,7 @@ OF_CHILDREN = {
 """Children are known by the ids that their parent's step has fixed."""
 KNOWN_OTHERWISE = (
     OF_A_JOURNAL
+    | OF_A_SCHEDULE
     | OF_CHILDREN
     | OF_A_STREAM
     | OF_A_CONSUME
