@@ -7,7 +7,9 @@ local Limits = require("limits")
 local Declarations = {}
 
 -- `per_ms` is the window of both rates.
-local WINDOW = { rate = true, key_rate = true, per_ms = true }
+local function window_settings()
+  return { rate = true, key_rate = true, per_ms = true }
+end
 
 local function is_chosen_by_operator(config, declared, name)
   return config[name] ~= nil and config[name] ~= declared[name]
@@ -19,7 +21,7 @@ local function moves_window(config, declared, values)
   if values.per_ms == nil or window_ms == (config.per_ms or Limits.per_ms_default) then
     return false
   end
-  for name in pairs(WINDOW) do
+  for name in pairs(window_settings()) do
     if values[name] ~= nil and values[name] ~= declared[name] then
       return true
     end
@@ -32,12 +34,12 @@ end
 function Declarations.changes(config, values, spares_operator)
   local declared, changes = config.declared or {}, {}
   local is_window_moved, is_window_chosen = moves_window(config, declared, values), false
-  for name in pairs(WINDOW) do
+  for name in pairs(window_settings()) do
     is_window_chosen = is_window_chosen or is_chosen_by_operator(config, declared, name)
   end
   for name, value in pairs(values) do
     local is_new, is_chosen = value ~= declared[name], is_chosen_by_operator(config, declared, name)
-    if is_window_moved and WINDOW[name] then
+    if is_window_moved and window_settings()[name] then
       is_new, is_chosen = true, is_window_chosen
     end
     if is_new and not (spares_operator and is_chosen) then
