@@ -17,7 +17,10 @@ class Misfit(msgspec.Struct):
     """The last worker has postponed the job, because its code does not fit it."""
 
     until_ms: int | None
-    """When workers stop postponing the job and let it fail, in milliseconds since 1970; null if they never do."""
+    """When workers let the job fail, or it expires, in milliseconds since 1970; null if it waits without a limit."""
+
+    def ending_by(self, expires_ms: int | None) -> "Misfit":
+        return Misfit(min(filter(None, (self.until_ms, expires_ms)), default=None))
 
 
 def marked(error: str, until_ms: int | None) -> str:
