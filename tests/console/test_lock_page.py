@@ -87,3 +87,20 @@ def test_eight_open_lock_pages_all_load_and_show_their_events(browser: Browser, 
         for number, page in enumerate(pages):
             node.ok("/lock/acquire", resource=f"tab-{number}", owner="erin", ttl_ms=600_000)
             expect(page.get_by_role("region", name="History")).to_contain_text("erin")
+
+
+def test_lock_page_gives_up_its_stream_while_its_history_is_loading(browser: Browser, node: NodeProcess) -> None:
+    """Otherwise six tabs that the browser restores together have all connections, and each waits for another one."""
+    with browser.new_context(base_url=node.url) as context:
+        context.set_default_timeout(TIMEOUT_MS)
+        first, held = context.new_page(), list[Route]()
+        first.route("**/events?lock=*", lambda route: held.append(route))  # noqa: PLW0108 - it needs a function
+        with first.expect_request("**/events?lock=*"):
+            first.goto("/#/locks/restored-1")
+        first.route("**/lock/*?history=*", lambda route: held.append(route))  # noqa: PLW0108 - it needs a function
+        with first.expect_request("**/lock/*?history=*"):
+            held[0].continue_()
+        with first.expect_event("requestfailed") as closed:
+            context.new_page().goto("/#/locks/restored-2")
+        assert closed.value.url.endswith("/events?lock=restored-1")
+        first.unroute_all(behavior="ignoreErrors")

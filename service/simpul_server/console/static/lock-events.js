@@ -39,8 +39,10 @@ export function useEvents(lock) {
       const closed = turn.begin();
       const onEvent = async (name, event) => {
         // A stream sends the state when it begins and after a gap. Only the history has the events just before that.
-        if (name === "state") await readHistory().then(() => turn.onRecording());
-        else if (event.event && !isAmong(events, event)) show([event, ...events]);
+        if (name === "state") {
+          turn.onRecording(); // first, because six open streams would leave no connection for the read
+          await readHistory();
+        } else if (event.event && !isAmong(events, event)) show([event, ...events]);
       };
       try {
         await follow(`/events?lock=${encodeURIComponent(lock)}`, onEvent, AbortSignal.any([end.signal, closed]));
