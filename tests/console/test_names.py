@@ -35,7 +35,8 @@ def test_groups_that_differ_inside_a_long_word_show_that_place(page: Page, node:
 
 
 @pytest.mark.parametrize(
-    ("name", "shown"), [("acme ", "acme␣"), ("\u00a0acme", "\\xa0acme"), ("ac\u200bme", "ac\\u200bme")]
+    ("name", "shown"),
+    [("acme ", "acme␣"), ("\u00a0acme", "\\xa0acme"), ("ac\u200bme", "ac\\u200bme"), ("\u200eacme", "\\u200eacme")],
 )
 def test_invisible_characters_of_a_name_are_shown(page: Page, node: NodeProcess, name: str, shown: str) -> None:
     node.ok("/lock/acquire", resource=name, owner="dora", ttl_ms=600_000)
@@ -59,3 +60,9 @@ def test_limit_for_a_key_with_a_trailing_space_is_questioned_first(page: Page, n
     dialog.get_by_role("button", name="Limit a key").click()
     dialog.get_by_role("button", name="Close").click()
     expect(page.get_by_role("region", name="Limits of keys")).to_contain_text("acme␣")
+
+
+def test_job_page_shows_the_trailing_space_of_its_id(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/publish", topic="pasted", id="order-7 ", data=1)
+    open_page(page, "topics", "pasted", "job", "order-7%20")
+    expect(page.get_by_role("heading", name="Job order-7")).to_have_text("Job order-7␣")

@@ -78,7 +78,7 @@ export function Action({ label, question, fields = [], children, danger = false,
   useEffect(() => {
     if (!state) return;
     dialog.current.showModal();
-    if (danger) dialog.current.querySelector("input, select, textarea, .back").focus();
+    if (danger) dialog.current.querySelector("input:not([type=checkbox]), select, textarea, .back").focus();
   }, [state !== null]);
   const submit = async (event) => {
     event.preventDefault();

@@ -18,7 +18,7 @@ export const escaped = (text) => (typeof text === "string" ? text.replaceAll("\r
 export const escapedJson = (json) => json.replace(CONTROL, jsonEscapeOf);
 
 /** White space at either end of a name, and characters without width. */
-const HIDDEN = /^\s+|\s+$|[\u200b\u2060\ufeff]/g;
+const HIDDEN = /^\s+|\s+$|[\xad\u200b\u200e\u200f\u202a-\u202e\u2060\u2066-\u2069\ufeff]/g;
 
 /** A name that cannot be taken for another one which differs only in invisible characters. */
 export function visibleName(name) {

@@ -8,7 +8,7 @@ import { Hints } from "./hints.js";
 import { Cancel } from "./cancel.js";
 import { failedStepOf, unstoredFailedStepOf } from "./failed-step.js";
 import { History, UNFINISHED } from "./history.js";
-import { ForSome, RESTART_EFFECT, RedriveSome, attemptsOf, describe, failureOf, isMovedLetter, listOf, redrive, sourceOf } from "./messages.js";
+import { ForSome, RESTART_EFFECT, Redrive, RedriveSome, attemptsOf, describe, failureOf, isMovedLetter, listOf, sourceOf } from "./messages.js";
 import { useLive } from "./live.js";
 import { Excerpt, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, preciseDuration, titleOf } from "./parts.js";
 import { Published } from "./published.js";
@@ -145,7 +145,7 @@ function Actions({ about, job, onDone }) {
   return html`<div class="actions">
     ${signals.length > 0 && html`<${SendSignal} about=${about} id=${id} names=${signals} check=${check} onDone=${onDone} />`}
     ${isDead && html`<${RedriveSome} about=${about} state=${listOf(job)} rows=${[job]} onDone=${onDone} />`}
-    ${isDead && isDurable(job) && html`<${Action} danger label="Restart" disabled=${isRestartSkipped(job)} question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} check=${check} run=${(_, post) => redrive(post, { ...about, ids: [id], restart: true })} onDone=${onDone} />`}
+    ${isDead && isDurable(job) && html`<${Redrive} danger label="Restart" disabled=${isRestartSkipped(job)} question=${`Run ${id} from its beginning? ${RESTART_EFFECT}`} check=${check} which=${{ ...about, ids: [id], restart: true }} onDone=${onDone} />`}
     ${state === "done" && html`<${Rerun} about=${about} id=${id} finishedMs=${job.finished_ms} onDone=${onDone} />`}
     ${UNFINISHED.includes(state) && html`<${Cancel} about=${about} row=${job} onDone=${onDone} />`}
     <${ForSome} about=${about} state=${listOf(job)} targets=${[{ id, message, state: listOf(job) }]} onDone=${onDone} />
@@ -205,7 +205,7 @@ export function Job({ about, id }) {
   const isGone = hasActed && error?.code === "message_unknown";
   const list = job && listOf(job);
   return html`<div><p><${Link} to=${pathOf(about, list ?? "ready")}>Back to <${Name}>${titleOf(about)}<//><//></p>
-    <h2>Job <${Whole}>${id}<//></h2>
+    <h2>Job <${Whole}>${visibleName(id)}<//></h2>
     ${isGone ? html`<div role="status" class="notice">It is no longer stored in this topic.</div>` : html`<${Problem} error=${error} />`}
     ${job && html`<${Status} job=${job} />
       <${Hints} about=${about} response=${job} />

@@ -3,8 +3,9 @@
 import { html, useState } from "./vendor/htm-preact.js";
 import { Action } from "./action.js";
 import { post } from "./api.js";
+import { visibleName } from "./escapes.js";
 import { useCursor, useLive } from "./live.js";
-import { Name, NameFilter, Table, count, duration, moment, plural, titleOf } from "./parts.js";
+import { Name, NameFilter, Table, TopicLink, count, duration, moment, plural, titleOf } from "./parts.js";
 import { numberOf } from "./setting-values.js";
 
 const HINTS = {
@@ -20,8 +21,15 @@ export async function limitsOf(about, key, settings) {
   return { ...Object.fromEntries(NAMES.map((name) => [name, own?.[name] ?? settings[name]])), paused: own?.paused };
 }
 
+/** The node refuses a change of a topic that delivers only to its subscriptions. */
+function SubscriptionsNote({ about: { topic, subscription }, names = [] }) {
+  if (subscription || !names.length) return null;
+  const linkTo = (name, at) => html`${at > 0 && ", "}<${TopicLink} topic=${{ topic, subscription: name }} />`;
+  return html`<p class="notice">This does not reach the topic's subscriptions. Do it on the page of each: ${names.toSorted().map(linkTo)}.</p>`;
+}
+
 /** Changes the limits of the key `limited`, or asks for a key. Only fields that the user has changed are sent. */
-export function ChangeKeyLimits({ about, limited, onDone }) {
+export function ChangeKeyLimits({ about, subscriptions, limited, onDone }) {
   const textOf = (name) => String(limited?.[name] ?? "");
   const save = async (values, post) => {
     const key = limited?.key ?? values.key;
@@ -29,36 +37,38 @@ export function ChangeKeyLimits({ about, limited, onDone }) {
     if (!changed.length) return "Nothing was changed.";
     const limits = Object.fromEntries(changed.map((name) => [name, numberOf(name, values[name].trim())]));
     await post("/queue/configure-keys", { ...about, limits: [{ key, ...limits }] });
-    return `${key}: ${changed.map((name) => `${name} is ${limits[name] ?? "that of the topic"}`).join(", ")}.`;
+    return `${visibleName(key)}: ${changed.map((name) => `${name} is ${limits[name] ?? "that of the topic"}`).join(", ")}.`;
   };
   const question = limited
-    ? `Limits of the key ${limited.key}. An empty field means the setting of ${titleOf(about)}.`
+    ? `Limits of the key ${visibleName(limited.key)}. An empty field means the setting of ${titleOf(about)}.`
     : `Give an ordering key of ${titleOf(about)} limits of its own. An empty field changes nothing.`;
   return html`<${Action} label=${limited ? "Change limits" : "Limit a key"} question=${question} fields=${limited ? [] : [{ name: "key", title: "Ordering key" }]} run=${save} onDone=${onDone}>
     <div class="settings">${NAMES.map((name) => html`<label key=${name}><code>${name}</code>
       <input name=${name} defaultValue=${textOf(name)} autocomplete="off" /><small>${HINTS[name]}</small></label>`)}</div>
+    <${SubscriptionsNote} about=${about} names=${subscriptions} />
   <//>`;
 }
 
-export function PauseKey({ about, onDone }) {
+export function PauseKey({ about, subscriptions, onDone }) {
   const pause = async (values, post) => {
     const paused_for_ms = numberOf("paused_for_ms", values.duration.trim()) ?? undefined;
     if (paused_for_ms === 0) throw new Error("A pause must last longer than 0 ms.");
     await post("/queue/configure-keys", { ...about, limits: [{ key: values.key, paused: true, paused_for_ms }] });
-    return `${values.key} is paused ${paused_for_ms ? `for ${duration(paused_for_ms)}` : "until it is resumed"}.`;
+    return `${visibleName(values.key)} is paused ${paused_for_ms ? `for ${duration(paused_for_ms)}` : "until it is resumed"}.`;
   };
   const question = `Stop the deliveries of one ordering key of ${titleOf(about)}. Its messages wait in order, and use no attempt.`;
   return html`<${Action} label="Pause a key" question=${question} fields=${[{ name: "key", title: "Ordering key" }]} run=${pause} onDone=${onDone}>
     <label>For how long <input name="duration" autocomplete="off" /><small>Such as 30 min. Empty means until it is resumed.</small></label>
+    <${SubscriptionsNote} about=${about} names=${subscriptions} />
   <//>`;
 }
 
 function ResumeKey({ about, limited: { key }, onDone }) {
   const resume = async (_values, post) => {
     await post("/queue/configure-keys", { ...about, limits: [{ key, paused: false }] });
-    return `${key} is resumed.`;
+    return `${visibleName(key)} is resumed.`;
   };
-  return html`<${Action} label="Resume" question=${`Deliver the messages of the key ${key} again?`} run=${resume} onDone=${onDone} />`;
+  return html`<${Action} label="Resume" question=${`Deliver the messages of the key ${visibleName(key)} again?`} run=${resume} onDone=${onDone} />`;
 }
 
 function pauseOf({ paused, paused_until_ms }) {

@@ -75,8 +75,9 @@ export const RESTART_EFFECT = "Stored steps and signals are forgotten, so every 
 const FORCE_EFFECT = "Includes overtaken letters, which may undo newer work of their ordering key, and letters of unread signals.";
 const FORCIBLE = ["overtaken", "order_unknown", "unread_signals"];
 
+/** The dialog offers a restart, unless `which` already asks for one. */
 export const Redrive = ({ which, most, ...action }) => html`<${Action} run=${({ restart, force }, post) => redrive(post, { ...which, ...(restart && { restart: true }), ...(force && { force: true }) }, most)} ...${action}>
-  <label class="choice"><input type="checkbox" name="restart" /> Restart durable jobs<small>${RESTART_EFFECT}</small></label>
+  ${!which.restart && html`<label class="choice"><input type="checkbox" name="restart" /> Restart durable jobs<small>${RESTART_EFFECT}</small></label>`}
   <label class="choice"><input type="checkbox" name="force" /> Force<small>${FORCE_EFFECT}</small></label><//>`;
 
 /** Removes messages until about `most` are gone. It stops there, because others may come meanwhile. */
@@ -216,9 +217,9 @@ function timeOf(state, row, nowMs) {
   if (state === "finished") return html`${moment(row.finished_ms)}<small>${row.state}</small>`;
   if (state === "inflight") return html`${duration(nowMs - row.delivered_ms)}<small>on <${Name}>${row.consumer}<//></small>`;
   if (state !== "delayed") return moment(row.message.ts * 1000);
+  if (row.misfit) return html`<div class="wait">It waits for code that fits. ${fateOf(row.misfit, nowMs)}</div>`;
   const waits = waitsOf(row.waits, nowMs);
   if (waits) return html`<div class="wait">${escaped(waits)}</div>`;
-  if (row.misfit) return html`<div class="wait">It waits for code that fits. ${fateOf(row.misfit, nowMs)}</div>`;
   const retryError = retryErrorOf(row);
   const due = `${retryError ? "Retry" : "Due"}\u00a0in\u00a0${duration(row.until_ms - nowMs)}`;
   // An error that the node knows has its own column.

@@ -54,7 +54,7 @@ export function SearchAllTopics() {
     const wanted = "exact" in form ? { key: form.text } : { text: form.text.trim() };
     setSearch(form.text.trim() ? { wanted, number: (search?.number ?? 0) + 1 } : undefined);
   };
-  return html`<div><form class="key" role="search" onSubmit=${submit}>
+  return html`<div><h2>Search all topics</h2><form class="key" role="search" onSubmit=${submit}>
       <input type="search" name="text" aria-label="Search all topics" placeholder="Id, key, task, argument, header, error" />
       <label><input type="checkbox" name="exact" /> Exact key</label>
       <button>Search</button></form>
