@@ -54,6 +54,7 @@ ESSENTIAL = {
 """Background work that must pass."""
 DISPENSABLE = {
     "queue.add_task_counts",
+    "queue.replace_schedule",
     *("lock.note_end", "lock.record_events", "queue.due_schedules", "queue.heartbeat", "queue.publish_scheduled"),
     *("queue.publish_children", "queue.save_report", "cache.begin_key_index", "cache.index_keys", "cache.record_reads"),
 }
