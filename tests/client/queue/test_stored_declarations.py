@@ -138,7 +138,8 @@ def test_publisher_changes_no_limit_and_logs_only_a_difference(
     assert "declares concurrency=4." in caplog.text
 
 
-def test_consumer_needs_a_declaration_of_limits_and_reads_no_settings(nodes: list[NodeProcess], topic: str) -> None:
+def test_consumer_needs_a_declaration_of_limits_and_reads_no_others(nodes: list[NodeProcess], topic: str) -> None:
+    nodes[0].ok("/queue/settings", topic=topic, dead_letter_topic="audited")
     with Simpul(nodes[0].url, key=str(create_key(nodes[0], f"queue:consume:{topic}"))) as consumer:
         for fields in ({}, {"declaration": "store"}, {"declaration": "apply", "max_length": 1}):
             with pytest.raises(ScopeMissing):
@@ -146,4 +147,6 @@ def test_consumer_needs_a_declaration_of_limits_and_reads_no_settings(nodes: lis
         declaration = {"rate": 1, "declaration": "apply"}
         with pytest.raises(ScopeMissing):
             consumer._call(topic_settings.change("another topic", None, declaration))
-        assert b"settings" not in consumer._call(topic_settings.change(topic, None, declaration)).body
+        response = consumer._call(topic_settings.change(topic, None, declaration)).body
+        assert b'"rate":1' in response
+        assert b"audited" not in response

@@ -47,7 +47,7 @@ export async function configure(
   // At the same time, so that this call is sent at once and in order with the program's other calls.
   const [applied] = await Promise.all([apply(transport, source, settings), declarations.prepare()]);
   remember(transport, declarations, source, given, false);
-  return applied.settings as Schemas["TopicSettings"]; // only the response to a declaration can lack them
+  return applied.settings;
 }
 
 /**
