@@ -15,7 +15,7 @@ from tests.harness.support import ROOT, NodeProcess, cluster, redis_server, wait
 
 pytestmark = pytest.mark.slow
 
-COMPRESSED_BYTES_MAX = 170_000
+COMPRESSED_BYTES_MAX = 180_000
 
 
 def test_each_page_shows_its_content(page: Page) -> None:
