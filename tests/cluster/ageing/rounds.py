@@ -45,7 +45,11 @@ class Rounds:
         self.queue("lasting{p}fan", "subscribe", subscription="lasting")
         self.queue("lasting{p}fan", "publish", data=1)
         self.queue("lasting{p}graves", "settings", retention_ms=SHORT_MS)
-        self.queue("lasting{p}moves", "settings", dead_letter_topic="lasting{p}graves", keep_finished_ms=SHORT_MS)
+        kept = {
+            "keep_finished_ms": SHORT_MS,
+            "dead_retention_ms": SHORT_MS,
+        }  # also a moved letter's position
+        self.queue("lasting{p}moves", "settings", dead_letter_topic="lasting{p}graves", **kept)
         self.queue("lasting{p}capped", "settings", max_length=1, overflow="drop_oldest")
         self.queue("lasting{p}capped", "publish", data=1, key=self.name())
         settings = {"dedup_ms": SHORT_MS, "dead_retention_ms": SHORT_MS, "key_rate": 100, "rate": 1000}

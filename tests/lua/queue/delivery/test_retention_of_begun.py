@@ -71,6 +71,13 @@ def test_own_ttl_still_drops_a_begun_message(run: Runner, history: Callable[[Run
     assert dead_reasons(run, history, ttl_ms=RETENTION_MS // 2) == []
 
 
+def test_letter_in_a_dead_letter_topic_expires_although_it_has_a_journal(run: Runner) -> None:
+    run.configure(retention_ms=RETENTION_MS)
+    run.publish(Message("m", headers=b'{"dead-reason":"rejected"}'))
+    signalled(run)
+    assert (run.consume(), run.peek_ids("dead"), run.counted()["expired"]) == ([], [], 1)
+
+
 def test_running_message_may_finish_after_the_retention(run: Runner) -> None:
     run.configure(retention_ms=RETENTION_MS)
     run.publish("m")
