@@ -100,6 +100,7 @@ async def force_release(locks: LockContext, request: ForceReleaseRequest, caller
         if given is not None:
             encode_name(field, given)
     await locks.decisions.confirm_read()
+    generation = locks.scripts.generation
     known = locks.forced.of_request(request.resource, request.request_id)
     if known is None:
         holds, more = await _holds_to_end(locks, request)
@@ -123,7 +124,9 @@ async def force_release(locks: LockContext, request: ForceReleaseRequest, caller
         raise OutcomeUnknown(
             reason=f"the force-release was committed, but ending the hold failed: {error.code}"
         ) from error
-    if known is None and request.token is not None and state and not _may_be_forgotten(locks, state, request.token):
+    # If a generation has begun meanwhile, the decision has kept the hold from being restored.
+    may_have_ended_before = known is None and locks.scripts.generation == generation
+    if may_have_ended_before and request.token and state and not _may_be_forgotten(locks, state, request.token):
         raise _no_such_hold(request)
     await locks.catch_up.everywhere()  # the holder may ask any node, which must know the reason
     return ForceReleased(resource=request.resource, holds=[EndedHold(*hold) for hold in holds], more=more)
