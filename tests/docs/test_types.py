@@ -1,5 +1,6 @@
 """The examples that use the client pass mypy and pyright as their users run them."""
 
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -11,6 +12,8 @@ from tests.harness.pyright import assert_passes_pyright
 from tests.harness.support import ROOT
 
 pytestmark = pytest.mark.slow
+WEBHOOKS = "docs/guide/webhooks.md"
+"""Its last program imports the others."""
 PARTLY_ANNOTATED = """\
 # mypy: allow-untyped-defs, allow-untyped-calls, allow-untyped-decorators
 # mypy: disable-error-code="no-any-return, var-annotated"
@@ -21,9 +24,13 @@ PARTLY_ANNOTATED = """\
 
 @pytest.fixture
 def programs(tmp_path: Path) -> Path:
-    """A folder with the examples. Tests keep their names, because they import each other."""
+    """A folder with the examples. Tests and imported modules keep their names."""
     for page in all_pages():
+        imported = {f"{name}.py" for name in re.findall(r"^from (\w+) import", page.text, re.MULTILINE)}
         for block in page.blocks:
+            if page.name == WEBHOOKS and block.file in imported:
+                (tmp_path / block.file).write_text(block.text)
+                continue
             if block.language != "python" or block.reason or "simpul import" not in block.text:
                 continue
             if not block.file.startswith("test_"):

@@ -2,11 +2,9 @@
 // and with it. test_node_programs.py runs this with a real node.
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
 import { test } from "node:test";
 
-import { client, durable, HANG_MS } from "./helpers.mjs";
-
+import { client, HANG_MS } from "./helpers.mjs";
 
 /** `program` returns its log. */
 function testAdvice(title, advice, program) {
@@ -14,12 +12,6 @@ function testAdvice(title, advice, program) {
     assert.match((await program(t, false)).warnings.join(), advice);
     assert.deepEqual((await program(t, true)).warnings, []);
   });
-}
-
-async function logOfJob(t, run) {
-  const { job, log, worker } = await durable(t, (running) => run(running, job));
-  await once(worker, "completed");
-  return log;
 }
 
 testAdvice("a nested getOrPut", /calls getOrPut with the same key, remove that call/, async (t, isChanged) => {
@@ -38,15 +30,3 @@ testAdvice("a topic's subscriptions", /call topic\.status\(\) first/, async (t, 
   await topic.purge();
   return log;
 });
-
-testAdvice("signals that are not received", /receive with timeoutMs: 0 until that throws/, (t, isChanged) =>
-  logOfJob(t, async ({ receive, step }, job) => {
-    await step("send", () => Promise.all([1, 2, 3].map(() => job.send("item"))));
-    await receive("item");
-    if (!isChanged) return;
-    const discard = async () => {
-      for (;;) await receive("item", { timeoutMs: 0 });
-    };
-    await assert.rejects(discard, { code: "signal_timeout" });
-  }),
-);

@@ -152,7 +152,7 @@ def test_thread_is_notified_of_a_cancel_and_abandoned_after_its_time_limit(
 
     start_workers()
     try:
-        job, hanging = report.options(key="a").enqueue(), hang.options(key="a").enqueue()
+        job, hanging = report.options(key="a").enqueue(), hang.enqueue()  # with a key, it would outlast its limit
         wait_until(lambda: job.status().progress == "busy", "its progress")
         assert job.cancel()
         with pytest.raises(JobCancelled):
@@ -160,7 +160,7 @@ def test_thread_is_notified_of_a_cancel_and_abandoned_after_its_time_limit(
         with pytest.raises(JobFailed, match=r"TimeLimitExceeded: .* 1 s\. Its thread keeps running") as failed:
             hanging.result(DEADLINE_S)
         assert "in hang\n" in failed.value.traceback
-        assert sp.enqueue(topic, "a.b", [1], {"c": 2}).result(DEADLINE_S) == ["a.b", [1], {"c": 2}]
+        assert sp.enqueue(topic, "a.b", [1], {"c": 2}, key="a").result(DEADLINE_S) == ["a.b", [1], {"c": 2}]
     finally:
         ends.set()
 
