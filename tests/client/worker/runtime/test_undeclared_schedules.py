@@ -4,10 +4,10 @@ from typing import Any
 
 import msgspec
 import pytest
-from simpul import TaskCall
+from simpul.api_types import ScheduleRequest
 from simpul.tasks.task_mark import TASK_MARK
 from simpul.testing import SimpulFixture
-from simpul.transport.call import read
+from simpul.transport.call import call, read
 from simpul.worker.reporting import heartbeat
 
 from tests.client.worker import drained
@@ -21,7 +21,9 @@ def test_schedule_goes_after_its_task_has_lost_its_cron(sp: SimpulFixture, monke
     for wait in ("_WAIT_S", "_SHORT_WAIT_S", "REPORT_EVERY_S", "_PAUSE_S"):
         monkeypatch.setattr(heartbeat, wait, 0.01)
     topic = sp.topic("reports")
-    topic.schedule("report", TaskCall("report"), cron="@yearly", headers=TASK_MARK)
+    # An earlier deploy has stored it. With `topic.schedule`, this program would still declare it.
+    data = msgspec.Raw(b'{"task":"report","args":[],"kwargs":{}}')
+    sp._call(call(ScheduleRequest(topic="reports", name="report", data=data, cron="@yearly", headers=dict(TASK_MARK))))
     sp.task(topic, name="report")(lambda: None)
     sp.task(topic, name="kept", cron="@yearly")(lambda: None)
 
