@@ -482,7 +482,8 @@ def test_enqueue_does_not_wait_for_a_stalled_relay_whose_rows_are_gone(sp: Simpu
 
     def send_and_stall(connection: pymysql.Connection, statement: str) -> int:
         count = send(connection, statement)
-        if statement.startswith(("UPDATE", "DELETE")):
+        is_of_relay = threading.current_thread() is not threading.main_thread()  # a commit marks its own rows
+        if is_of_relay and statement.startswith(("UPDATE", "DELETE")):
             stalls.put(True)
             resumes.acquire()
         return count

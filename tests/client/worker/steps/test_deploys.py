@@ -307,14 +307,14 @@ def test_parent_with_a_cleanup_waits_if_an_earlier_result_of_its_child_does_not_
         assert (job.status().state == "done", effects) == (is_done, ["charge"])
 
 
-def test_misfit_run_counts_as_failed_in_the_task_statistics(shop: Shop, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_misfit_run_counts_as_such_in_the_task_statistics(shop: Shop, monkeypatch: pytest.MonkeyPatch) -> None:
     count_run = create_autospec(TaskReports.add, side_effect=TaskReports.add)
     monkeypatch.setattr(TaskReports, "add", count_run)
     job = shop.approved_order()
     shop.deploy(new_argument)
     with shop.client.running_workers():
         wait_until(lambda: job.status().error, "the postponement")
-    assert {call.args[2:4] for call in count_run.call_args_list} == {("order", "failed")}
+    assert {call.args[2:4] for call in count_run.call_args_list} == {("order", "misfit")}
 
 
 @pytest.mark.parametrize(
