@@ -13,6 +13,8 @@ def write_unnoticed(redis, key, value):
         (entry,) = client.keys(f"simpul:*:cache:{key}")
         version, _ = client.get(entry).split(b" ")
         client.set(entry, b"%d %d" % (int(version) + 1, value))
+        # A node keeps its copies for as long as the partition's counter is unchanged.
+        assert client.incr(entry.partition(b"cache:")[0] + b"versions") > 1
 
 
 @contextmanager
