@@ -181,6 +181,7 @@ const FAILURES = {
   field_unknown: [UNKNOWN_OUTCOME, refusal(422, "field_unknown")],
   body_too_large: [UNKNOWN_OUTCOME, refusal(413, "body_too_large")],
   key_expired: [UNKNOWN_OUTCOME, refusal(401, "key_expired")],
+  scope_missing: [UNKNOWN_OUTCOME, refusal(403, "scope_missing")],
   not_a_node: [[200, { ok: true }]],
   upstream_timeout: [[504, { code: "upstream_timeout" }]], // of a gateway
 };
@@ -199,7 +200,7 @@ for (const [code, responses] of Object.entries(FAILURES)) {
     assert.ok(first instanceof SimpulError && first !== second);
     assert.deepEqual(
       [first.code, first.retry],
-      [code, ["body_too_large", "key_expired", "upstream_timeout"].includes(code) ? "no" : "same-id"],
+      [code, ["body_too_large", "key_expired", "scope_missing", "upstream_timeout"].includes(code) ? "no" : "same-id"],
     );
     if (responses.length > 1) assert.match(first.message, /An earlier attempt may have been executed/);
     assert.deepEqual(first, second);

@@ -10,10 +10,11 @@ from simpul.transport.call import Reply
 from simpul.transport.retry_policy import Exchange
 from simpul.transport.verdict import is_denial, refusal_of
 
-_CONTENT_ERRORS = frozenset({"body_not_json", "field_invalid", "scope_missing"})
+_CONTENT_ERRORS = frozenset({"body_not_json", "field_invalid"})
 """Errors about the request's content. Every attempt gets them, so no earlier attempt can have stored the calls.
 
-`body_too_large` is not among them, because each node has its own limit.
+`body_too_large` is not among them, because each node has its own limit. Nor is `scope_missing`, because the API key may
+have lost the scope since an earlier attempt.
 """
 
 

@@ -16,6 +16,7 @@ from tests.client.transport.scripted_puts import TIMEOUT_S, put_all, store
 from tests.harness.network.scripted_server import (
     Request,
     ScriptedServer,
+    json_response,
     no_timeouts,  # noqa: F401 - a fixture
     response,
 )
@@ -115,6 +116,24 @@ def test_unawaited_increments_are_sent_once_when_main_returns(server, monkeypatc
     wait_until(lambda: set(received_keys()) == set("abcdx"), "the server to read every call")
     assert received_keys() == list("abcdx")
     assert not any("cancelled" in request.fields for request in server.requests)
+
+
+@pytest.mark.parametrize("code", ["scope_missing", "key_expired", "key_unknown"])
+async def test_increments_are_not_sent_alone_if_the_api_key_is_refused_after_an_unknown_outcome(code: str) -> None:
+    """The key may have changed since the first attempt, which then has added all of them."""
+    refusals = [(503, "store_timeout", "same-id"), (403, code, "no")]
+
+    def respond(request: Request) -> bytes:
+        if not (refusals and "increments" in request.fields):
+            return add(request)
+        status, reason, retry = refusals.pop(0)
+        return json_response({"code": reason, "detail": "Refused.", "retry": retry}, status=status)
+
+    with ScriptedServer(respond) as server:
+        async with await warm_client(server) as sp:
+            _, *errors = await add_all(sp)
+        assert sorted(keys_of(request.fields) for request in server.requests) == ["a", "bc", "bc"]
+    assert [(error.code, "may have been executed" in error.detail) for error in errors] == [(code, True)] * 2
 
 
 @pytest.fixture

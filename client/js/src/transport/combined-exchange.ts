@@ -10,8 +10,11 @@ import type { SimpulError } from "../common/errors";
 import { isDenial } from "./refusals";
 import { RetryPolicy } from "./retry-policy";
 
-/** Every node refuses such a request at every attempt. `body_too_large` depends on the limit of the node. */
-const CONTENT_ERRORS = new Set(["body_not_json", "field_invalid", "scope_missing"]);
+/**
+ * Every node refuses such a request at every attempt. `body_too_large` depends on the limit of the node, and
+ * `scope_missing` on the scopes that the API key has at that moment.
+ */
+const CONTENT_ERRORS = new Set(["body_not_json", "field_invalid"]);
 
 /** The request was refused, and no attempt has stored its calls. */
 export class NothingStored extends Error {
