@@ -1,8 +1,10 @@
 """With TLS and slow fsyncs, Redis takes seconds to read a large call. That must not hold up the other calls."""
 
 import asyncio
+import math
 import sys
 import threading
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
@@ -20,6 +22,7 @@ from simpul_server.store.connection.large_writes import LargeWrites
 from simpul_server.store.connection.memory_limit import MemoryLimit
 from simpul_server.tls import private_authority
 from tests.harness.metrics import metric
+from tests.harness.network.proxy import Proxy, ProxyThread
 from tests.harness.redis.redis_servers import ask
 from tests.harness.redis.replication_group import PATIENT, ReplicationGroup
 from tests.harness.redis.simulated_disk import DiskMember, DiskServer, cut_power
@@ -71,9 +74,15 @@ def server(tmp_path: Path, tls_port: int) -> Iterator[DiskServer]:
     cut_power(server)
 
 
+@contextmanager
+def tls_node(folder: Path, port: int) -> Iterator[NodeProcess]:
+    with cluster(folder, f"rediss://127.0.0.1:{port}?ssl_ca_certs={folder}/ca.pem", 1) as (node,):
+        yield node
+
+
 @pytest.fixture
 def node(tmp_path: Path, server: DiskServer, tls_port: int) -> Iterator[NodeProcess]:
-    with cluster(tmp_path, f"rediss://127.0.0.1:{tls_port}?ssl_ca_certs={tmp_path}/ca.pem", 1) as (node,):
+    with tls_node(tmp_path, tls_port) as node:
         yield node
 
 
@@ -81,58 +90,58 @@ def large_connections(server: DiskServer) -> list[dict[str, str]]:
     return [client for client in server.kept_client().client_list() if client["name"].endswith("-large")]
 
 
-@contextmanager
-def slow_fsyncs(server: DiskServer) -> Iterator[None]:
-    """Another writer makes each iteration of Redis's event loop include an fsync."""
-    done = threading.Event()
+class StallingProxy(Proxy):
+    def __init__(self, thread: ProxyThread, target_port: int) -> None:
+        self._bytes_left: defaultdict[asyncio.StreamReader, float] = defaultdict(lambda: math.inf)
+        self.stalled, self.resume = threading.Event(), threading.Event()
+        super().__init__(thread, target_port)
 
-    def write() -> None:
-        with server.client() as client:
-            while not done.is_set():
-                client.incr("other")
+    def stall_after(self, size: float) -> None:
+        """A connection that sends this many more bytes to Redis stalls, until `resume` is set."""
+        self._bytes_left = defaultdict(lambda: size)
 
-    server.disk.set_fsync_ms(20)
-    with ThreadPoolExecutor(3) as pool:
-        writers = [pool.submit(write) for _ in range(3)]
-        try:
-            yield
-        finally:
-            done.set()
-            server.disk.set_fsync_ms(0)
-    for writer in writers:
-        writer.result()
+    async def edit_request(self, chunk: bytes, rest: asyncio.StreamReader) -> bytes:
+        self._bytes_left[rest] -= len(chunk)
+        if self._bytes_left[rest] < 0:
+            self.stalled.set()
+            await asyncio.to_thread(self.resume.wait)
+        return chunk
 
 
-def is_receiving_a_large_call(server: DiskServer) -> bool:
-    return any(int(client["qbuf"]) > 20_000 for client in server.kept_client().client_list())
+@pytest.fixture
+def proxy(server: DiskServer, tls_port: int) -> Iterator[StallingProxy]:
+    thread = ProxyThread()
+    proxy = StallingProxy(thread, tls_port)
+    yield proxy
+    proxy.resume.set()
+    thread.stop()
 
 
 @pytest.mark.parametrize("write", ["put", "put after a flush of the scripts", "publish", "ack with a result"])
 def test_lock_calls_overtake_a_large_write_that_redis_is_still_reading(
-    server: DiskServer, node: NodeProcess, write: str
+    tmp_path: Path, server: DiskServer, proxy: StallingProxy, write: str
 ) -> None:
-    """The order is read from the append-only file, so the speed of the test's threads does not matter."""
-    path, body = "/cache/put", {"key": "k", "value": LARGE}
-    if write == "publish":
-        path, body = "/queue/publish", {"topic": "t", "data": LARGE}
-    elif write == "ack with a result":
-        node.ok("/queue/publish", topic="t", data=1, keep_finished_ms=60_000)
-        receipt = node.ok("/queue/consume", topic="t")["receipt"]
-        path, body = "/queue/ack", {"topic": "t", "receipt": receipt, "result": LARGE}
-    elif write != "put":
-        ask(server, "SCRIPT", "FLUSH")
-    node.ok("/lock/acquire", resource="first", owner="alice", ttl_ms=30_000)
+    """A proxy holds back the second half of the write, so the speed of the test's threads does not matter."""
+    with tls_node(tmp_path, proxy.port) as node, ThreadPoolExecutor(1) as pool:
+        path, body, sends = "/cache/put", {"key": "k", "value": LARGE}, 1
+        if write == "publish":
+            path, body = "/queue/publish", {"topic": "t", "data": LARGE}
+        elif write == "ack with a result":
+            node.ok("/queue/publish", topic="t", data=1, keep_finished_ms=60_000)
+            receipt = node.ok("/queue/consume", topic="t")["receipt"]
+            path, body = "/queue/ack", {"topic": "t", "receipt": receipt, "result": LARGE}
+        elif write != "put":
+            ask(server, "SCRIPT", "FLUSH")
+            sends = 2
+        node.ok("/lock/acquire", resource="first", owner="alice", ttl_ms=30_000)
 
-    with ThreadPoolExecutor(1) as pool, slow_fsyncs(server):
+        proxy.stall_after((sends - 0.5) * len(LARGE))
         large = pool.submit(node.ok, path, **body)
-        if "flush" in write:
-            wait_until(lambda: "cache.put reloaded" in node.log.read_text(), "the call to be sent again")
-        wait_until(lambda: is_receiving_a_large_call(server), "Redis to begin reading")
+        assert proxy.stalled.wait(DEADLINE_S)
         node.ok("/lock/acquire", resource="overtaking", owner="alice", ttl_ms=30_000)
-    large.result()
-    written = server.append_only_file.read_bytes()
-    lock_position, large_position = written.index(b"overtaking"), written.index(LARGE[:1000].encode())
-    assert lock_position < large_position
+        assert not large.done()
+        proxy.resume.set()
+        large.result()
 
 
 def test_large_write_in_a_group_is_acknowledged_only_when_the_replicas_have_it(tmp_path: Path) -> None:
