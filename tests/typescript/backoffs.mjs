@@ -105,6 +105,33 @@ test("a backoff beyond half of the time limit suspends the job", async (t) => {
   await hasState(await tasks.enqueue("run", []), "delayed");
 });
 
+test("a backoff in memory postpones the time limit, which still ends the job", async (t) => {
+  shorten(t, "steps/calls/step-runner", "SHORT_BACKOFFS_MS", 0);
+  const [timeLimitMs, backoffMs] = [1_500, 500];
+  const tasks = client(t).sp.tasks(`postponed time limit ${process.pid}`, KEEP);
+  const [attempt, stopped] = [busyOnce(backoffMs), gate()];
+  let failedAt;
+  const ship = () => {
+    failedAt ??= performance.now();
+    return attempt();
+  };
+  const run = async () => {
+    const { retrying, signal } = currentJob();
+    await retrying().step("ship", ship);
+    await until(() => signal.aborted);
+    stopped.open({ stoppedAt: performance.now(), code: signal.reason.code });
+  };
+  await tasks.enqueue("run", []);
+  const other = await tasks.enqueue("other", []);
+  const startedAt = performance.now();
+  tasks.worker({ run, other: () => performance.now() }, { visibilityMs: 10 * MINUTE_MS, timeLimitMs });
+  const slotWasFreeAt = await other.result();
+  const { stoppedAt, code } = await stopped.opened;
+  const idleMs = failedAt + backoffMs - slotWasFreeAt;
+  assert.equal(code, "time_limit_exceeded");
+  assert.ok(stoppedAt - startedAt >= timeLimitMs + idleMs, `${stoppedAt - startedAt} ms, of which ${idleMs} were idle`);
+});
+
 for (const [place, around] of Object.entries({
   "the job's function": (_, work) => work(),
   "a step": (job, work) => job.step("ask", work),

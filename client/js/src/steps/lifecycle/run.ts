@@ -84,6 +84,9 @@ export class Run {
   private handlerScope: Scope | undefined;
   private readonly phases = new Map<Scope, Phase>();
   private flusher: StreamFlusher | undefined;
+  private timeLimit: NodeJS.Timeout | undefined;
+  /** The time without a slot of the worker, which does not count towards the time limit. */
+  private idleMs = 0;
   /** The last refusal, and how many outcomes had returned before it. */
   private lastRefusal: { error: Error; returnedCount: number } | undefined;
   private startedStepCalls: StepCalls | undefined;
@@ -126,7 +129,7 @@ export class Run {
 
   /** The bound on a wait for running steps after which the job may still have to do its work. */
   get harmlessWaitMs(): number {
-    return Math.min(this.stepWaitMs, (this.root.startedAt + this.settings.timeLimitMs - now()) / 2);
+    return Math.min(this.stepWaitMs, (this.timeLimitEndsAt - now()) / 2);
   }
 
   get unwindMs(): number {
@@ -135,7 +138,7 @@ export class Run {
 
   /** When the waits for steps end at the latest. */
   get waitsEndAt(): number {
-    return this.root.startedAt + this.settings.timeLimitMs - this.timeLimitMarginMs;
+    return this.timeLimitEndsAt - this.timeLimitMarginMs;
   }
 
   /** When the waits for the stream end at the latest. */
@@ -160,8 +163,9 @@ export class Run {
     return this.handlerScope && !this.handlerScope.outcome ? this.handlerScope : this.root;
   }
 
+  /** How much of its time limit it has used. */
   get elapsedMs(): number {
-    return now() - this.root.startedAt;
+    return now() - this.root.startedAt - this.idleMs;
   }
 
   get stepCalls(): StepCalls {
@@ -180,11 +184,19 @@ export class Run {
     return this.elapsedMs > share * this.settings.timeLimitMs;
   }
 
+  /** Extends the time limit by the time that the run has spent without its slot, for a backoff in memory. */
+  postponeTimeLimit(idleMs: number): void {
+    if (!this.timeLimit || this.isOver || this.owner.interruption) return;
+    this.idleMs += idleMs;
+    clearTimeout(this.timeLimit);
+    this.timeLimit = after(this.timeLimitEndsAt - now(), () => this.exceedTimeLimit());
+  }
+
   /** Settles like the function, or resolves with `suspension` set. */
   async execute(): Promise<unknown> {
     const { handler, hooks, timeLimitMs } = this.settings;
     const { message } = this.owner;
-    const timeLimit = timeLimitMs < Infinity ? after(timeLimitMs, () => this.exceedTimeLimit()) : undefined;
+    if (timeLimitMs < Infinity) this.timeLimit = after(timeLimitMs, () => this.exceedTimeLimit());
     const runHandler = (scope: Scope) => {
       this.handlerScope = scope;
       scope.sendMemory = () => this.sendMemory;
@@ -221,8 +233,8 @@ export class Run {
       this.phases.clear();
       this.leftoverRejection = undefined;
       this.lastRefusal = undefined;
-      if (this.scopes.hasAbandonedSteps) timeLimit?.unref();
-      else clearTimeout(timeLimit);
+      if (this.scopes.hasAbandonedSteps) this.timeLimit?.unref();
+      else clearTimeout(this.timeLimit);
       this.locks.onRunOver(this.root);
       // Unless the run is suspended, a function under a lock that is not blocked continues, and releases it by itself.
       this.locks.release([...this.root.open].filter(({ isBlocked }) => isBlocked || this.suspension));
@@ -367,6 +379,10 @@ export class Run {
   private get sendMemory(): SentRecords | undefined {
     if (this.isOver || this.hasHandlerEnded || this.suspension) return undefined;
     return (this.sent ??= this.owner.rememberSends());
+  }
+
+  private get timeLimitEndsAt(): number {
+    return this.root.startedAt + this.idleMs + this.settings.timeLimitMs;
   }
 
   private get timeLimitMarginMs(): number {

@@ -1,6 +1,6 @@
 /** Frees the worker's slot while a run only waits for backoffs in memory, and takes one again before its next work. */
 
-import { nextIteration } from "../../common/clock";
+import { nextIteration, now } from "../../common/clock";
 import type { Scope } from "../../common/scope";
 import { shared } from "../../common/shared";
 import type { Run } from "../lifecycle/run";
@@ -17,6 +17,7 @@ export async function suspendBackoffs(): Promise<void> {
 export class IdleSlot {
   private state: "taken" | "free" | "reclaiming" = "taken";
   private reclaimed: Promise<void> | undefined;
+  private freedAt = 0;
   private backoffCount = 0;
   /** It lasts while there are backoffs. */
   private watching: Promise<void> | undefined;
@@ -47,6 +48,7 @@ export class IdleSlot {
       this.reclaimed = run.owner.reclaimSlot(run.briefWaitMs, run.harmlessWaitMs).then(() => {
         this.state = "taken";
         this.reclaimed = undefined;
+        run.postponeTimeLimit(now() - this.freedAt);
       });
     }
     return this.reclaimed;
@@ -66,6 +68,7 @@ export class IdleSlot {
       if (!hasBackoffs()) break;
       if (this.state === "taken" && this.openCalls.mayFreeSlot && run.scopes.runningSteps().length === 0) {
         this.state = "free";
+        this.freedAt = now();
         idleSlots.add(this);
         run.owner.freeSlot();
       }
