@@ -5,13 +5,14 @@
 -- ARGV:
 --   cursor: HSCAN cursor, 0 = from the beginning
 --   after?: in the first step of HSCAN, only the ids that sort after this one are read
+--   key?: an ordering key. Of a message that lacks it, only the id is returned, and the other fields are empty
 -- Replies:
 --   OK cursor:text after:text total messages[id:text record:bytes error:text reason:text retries:bytes]:
 --     cursor and after are the arguments for the next page, or 0 and empty at the end. total counts all messages of the queue.
 --     record is described in queue/lib/storage/record. retries has the journal entries of the steps that a delayed job will
 --     retry
--- Complexity: O(1): about 200 fields, 50 messages or 256 KiB, and then the rest of one step of HSCAN, which returns all of
---   a hash in its compact encoding
+-- Complexity: O(1): about 200 fields (1,000 with a key), 50 messages that are read, or 256 KiB, and then the rest of one step
+--   of HSCAN, which returns all of a hash in its compact encoding
 -- Retry: read-only
 
 -- The script scans the hash `messages`, which has every message whatever its state. A message that changes state between pages
@@ -24,7 +25,8 @@ local ReadBudget = require("queue.lib.storage.read_budget")
 local Record = require("queue.lib.storage.record")
 local SharedPayloads = require("queue.lib.storage.shared_payloads")
 
-local steps_max, messages_max, bytes_max = 50, 50, 262144
+local steps_max = ARGV.key == "" and 50 or 250
+local reads_max, bytes_max = 50, 262144
 -- The COUNT of each HSCAN. It is small because HSCAN also returns the values, and each may have 1 MiB.
 local fields_per_step = "4"
 
@@ -86,9 +88,13 @@ local function read_message(id, record)
   }
 end
 
+local function is_wanted(record)
+  return ARGV.key == "" or select(3, Record.attributes_of(record)) == ARGV.key
+end
+
 -- Returns the messages of a page, and the `cursor` and `after` of the next page.
 local function read_page(cursor, after)
-  local messages, bytes = {}, 0
+  local messages, reads, bytes = {}, 0, 0
   for _ = 1, steps_max do
     local next_cursor, ids, records, step_bytes = scan_step(cursor, after)
     bytes = bytes + step_bytes
@@ -101,15 +107,19 @@ local function read_page(cursor, after)
       table.sort(ids)
     end
     for _, id in ipairs(ids) do
-      local message = read_message(id, records[id])
-      messages[#messages + 1] = message
-      bytes = bytes + message.bytes
+      if is_wanted(records[id]) then
+        local message = read_message(id, records[id])
+        messages[#messages + 1] = message
+        reads, bytes = reads + 1, bytes + message.bytes
+      else
+        messages[#messages + 1] = { id = id }
+      end
       if can_split and bytes > bytes_max then
         return messages, cursor, id
       end
     end
     cursor, after = next_cursor, ""
-    if cursor == "0" or #messages >= messages_max or bytes > bytes_max then
+    if cursor == "0" or reads >= reads_max or bytes > bytes_max then
       break
     end
   end
@@ -122,9 +132,9 @@ local reply = { OK, next_cursor, next_after, total }
 for _, message in ipairs(messages) do
   local length = #reply
   reply[length + 1] = message.id
-  reply[length + 2] = message.record
-  reply[length + 3] = message.error
-  reply[length + 4] = message.reason
-  reply[length + 5] = message.retries
+  reply[length + 2] = message.record or ""
+  reply[length + 3] = message.error or ""
+  reply[length + 4] = message.reason or ""
+  reply[length + 5] = message.retries or ""
 end
 return reply

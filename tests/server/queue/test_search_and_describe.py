@@ -10,6 +10,7 @@ from msgspec import Raw
 
 from simpul_server.queue.admin import peek, search, search_text
 from simpul_server.queue.calls import Call, call_of
+from simpul_server.queue.records import message_of
 from simpul_server.runtime.time_slices import TimeSlice
 from tests.harness.in_process.direct_jobs import HOUR_MS, deliver, start
 from tests.harness.in_process.direct_node import DirectNode
@@ -156,6 +157,18 @@ async def test_search_finds_jobs_that_change_state_during_the_scan(
     rest = await found(direct_node, "fulfil", cursor=first["cursor"])
     assert len({*rest, *(match["id"] for match in first["messages"])}) == 600
     assert (await direct_node.refusal("/queue/search", topic="t", text="a", cursor="abc")).code == "field_invalid"
+
+
+async def test_search_by_key_reads_only_the_records_of_other_keys_and_counts_them_as_scanned(
+    direct_node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    keys = {"mine": "é 7", "prefix": "é", "longer": "é 77", **{f"m{number}": "other" for number in range(300)}}
+    messages = [{"id": name, "data": "é 7", "key": key} for name, key in keys.items()]
+    await direct_node.ask("/queue/publish", topic="t", messages=[*messages, {"id": "keyless", "data": "é 7"}])
+    read = []
+    monkeypatch.setattr(search, "message_of", lambda record: read.append(record) or message_of(record))
+    page = await direct_node.ask("/queue/search", topic="t", key="é 7")
+    assert ([match["id"] for match in page["messages"]], page["scanned"], len(read)) == (["mine"], 304, 1)
 
 
 async def test_search_of_a_subscription_is_paged_by_the_bytes_of_shared_payloads(

@@ -30,6 +30,7 @@ NEW_ARGUMENTS: set[tuple[str, str]] = {
     ("queue.configure_keys", "pauses"),
     ("queue.nack", "pause_key"),
     ("queue.move_in", "force"),
+    ("queue.search", "key"),
     ("queue.step", "cleanups"),
     ("queue.step", "pivot"),
     ("queue.step", "sent"),
@@ -111,6 +112,8 @@ def test_examples_of_the_last_release_get_the_same_responses_before_the_activati
         for (path, request), (status, code, fields) in zip(examples, expected, strict=True):
             new_status, new_code, new_fields = send(node, path, request)
             assert (new_status, new_code, fields - new_fields) == (status, code, set()), (path, request)
+        node.ok("/queue/publish", topic="keyed", messages=[{"id": key, "data": 1, "key": key} for key in "ab"])
+        assert [match["id"] for match in node.ok("/queue/search", topic="keyed", key="b")["messages"]] == ["b"]
         assert active(node) == released_set.version
     paths = {path for path, _ in examples}
     accepted = {path for (path, _), (status, _, _) in zip(examples, expected, strict=True) if status == 200}
