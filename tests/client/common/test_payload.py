@@ -131,6 +131,8 @@ def test_value_of_the_wrong_type_raises_value_error(kind: Any) -> None:
     [
         (math.nan, "the value is nan"),
         ({"a": [1.0, -math.inf]}, "a[1] is -inf"),
+        ({"a": [None, -math.nan]}, "a[1] is nan"),
+        ({"a": [2**70, math.inf]}, "a[1] is inf"),
         (Weight(math.inf), "grams is inf"),
         ([Weight(1), Mass(grams=math.nan)], "Mass.grams is nan"),
         (Mass(grams=math.inf), "Mass.grams is inf"),
@@ -152,6 +154,11 @@ def test_a_number_that_json_does_not_know_is_refused_and_named(value: Any, place
 def test_a_model_may_write_such_a_number_as_a_text(value: Texts) -> None:
     assert decode(encode(value), Texts) == value
     assert decode(encode([value]), list[Texts]) == [value]
+
+
+@pytest.mark.parametrize("number", [1.7e308, 0xCB7FF0, 2**70])
+def test_a_finite_number_whose_binary_form_resembles_nan_is_sent(number: float) -> None:
+    assert decode(encode([None, number])) == [None, number]
 
 
 def test_a_model_writes_a_part_in_a_form_of_its_own() -> None:

@@ -4,15 +4,22 @@ from __future__ import annotations
 
 import json
 import math
+import re
+from contextlib import suppress
 from enum import Enum
 from functools import lru_cache
 from typing import Any
+
+import msgspec
 
 from simpul.common.payload.core_schemas import schemas_in
 from simpul.common.payload.parts import SCALARS, inherits_from_pydantic
 from simpul.common.payload.scan import parts_by_class
 
 _NO_FLOATS = SCALARS - {float}
+_PACKED_FLOAT = b"\xcb"
+_PACKED_NON_FINITE = re.compile(_PACKED_FLOAT + rb"[\x7f\xff][\xf0-\xff]")
+"""In MessagePack, the marker of a float, its sign, and an exponent whose bits are all set."""
 _SCHEMAS_WITHOUT_FLOATS = ("str", "int", "bool", "none", "decimal", "date", "datetime", "time", "uuid")
 
 
@@ -24,6 +31,9 @@ def may_show_nan(raw: bytes) -> bool:
 
 def may_hold_nan(value: Any) -> bool:
     """A cheap test that spares most values `refuse_nan`."""
+    with suppress(TypeError, ValueError, OverflowError):  # for a model, or another part that MessagePack lacks
+        if not _may_pack_nan(value):
+            return False
     for kind, parts in parts_by_class(value, skipped=_NO_FLOATS):
         if issubclass(kind, float):
             is_suspect = not all(map(math.isfinite, parts))
@@ -34,6 +44,13 @@ def may_hold_nan(value: Any) -> bool:
         if is_suspect:
             return True
     return False
+
+
+def _may_pack_nan(value: Any) -> bool:
+    """Writing MessagePack and searching it is several times as fast as a walk through a nested value."""
+    packed = msgspec.msgpack.encode(value)
+    first, last = packed.find(_PACKED_FLOAT), packed.rfind(_PACKED_FLOAT)  # these skip a long text faster
+    return first >= 0 and _PACKED_NON_FINITE.search(packed, first, last + 3) is not None
 
 
 @lru_cache(maxsize=1024)
