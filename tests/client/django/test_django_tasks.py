@@ -3,9 +3,13 @@
 import subprocess
 import sys
 from collections.abc import Callable
+from datetime import date
 from pathlib import Path
 
 import pytest
+from django.utils.safestring import SafeString
+from django_tasks.utils import normalize_json
+from simpul.django.task_api import TaskApi
 
 from tests.django.guide_project import ASYNC_TASK
 from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, START_MOST_S, redis_server
@@ -51,6 +55,21 @@ def test_a_task_is_enqueued_and_has_its_result_or_its_error_also_in_its_span(
     command = [sys.executable, "-c", PROGRAM, urls[0], name()]
     output = subprocess.check_output(command, cwd=tmp_path, text=True, timeout=START_MOST_S)
     assert output.splitlines() == ["READY", "SUCCESSFUL 3 FAILED ZeroDivisionError", "shop.divide ZeroDivisionError"]
+
+
+@pytest.mark.parametrize(
+    "value", [[{"a": [1, 2.5, None, True]}], {"pair": (1, 2)}, [b"text"], {1: "a"}, [SafeString("a")], "a", None]
+)
+def test_arguments_and_results_are_copied_as_by_django(value: object) -> None:
+    copy = TaskApi("django_tasks").normalize_json(value)
+    assert (copy, repr(copy)) == (normalize_json(value), repr(normalize_json(value)))
+    assert isinstance(value, str | None) or copy is not value
+
+
+@pytest.mark.parametrize("value", [[{"at": date(2031, 5, 1)}], {"ids": {1}}])
+def test_argument_that_django_refuses_is_refused(value: object) -> None:
+    with pytest.raises(TypeError, match="Unsupported type"):
+        TaskApi("django_tasks").normalize_json(value)
 
 
 ORDERS = """
