@@ -3,6 +3,8 @@ const assert = require("node:assert/strict");
 const { createInterface } = require("node:readline");
 
 const KEEP_MS = 60_000;
+/** The length of a case's warm-up, in rounds. The CPU time of a process includes V8's compiler threads. */
+const WARM_UP_ROUNDS = 20;
 const [folder, url] = process.argv.slice(2);
 const rowsBySize = new Map();
 let lastKey = 0;
@@ -75,11 +77,15 @@ async function cpuMsPerCall(work, seconds) {
 
 async function main() {
   const library = url.startsWith("redis:") ? await peers() : simpul();
+  const warmCases = new Set();
   for await (const line of createInterface({ input: process.stdin })) {
     const [use, , sizeText, seconds] = line.split(" ");
     const size = Number(sizeText);
     assert.deepEqual(await call(library, use, size), use === "argument" || use === "step" ? size : rowsOf(size));
-    console.log(String(await cpuMsPerCall(() => call(library, use, size), Number(seconds))));
+    const work = () => call(library, use, size);
+    if (!warmCases.has(line)) await cpuMsPerCall(work, WARM_UP_ROUNDS * Number(seconds));
+    warmCases.add(line);
+    console.log(String(await cpuMsPerCall(work, Number(seconds))));
   }
   await library.close();
 }
