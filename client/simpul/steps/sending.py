@@ -125,7 +125,8 @@ def calling_job() -> Caller | None:
     if (job := current.get(None)) is None:
         return None
     steps = enclosing_steps.get()
-    return Caller(job._run.attempt.message, steps[-1].name if steps else None, job._run.id_uses)
+    step = steps[-1].name if steps else None
+    return Caller(job._run.attempt.message, step, job._run.id_uses, job._calls.sent.has_older_calls)
 
 
 def forgotten_message(topic: str, job_id: str) -> OutgoingMessage | None:

@@ -14,9 +14,9 @@ from tests.harness.nodes.releases import COMMITS, Release, require_commit
 from tests.harness.support import PATIENT, NodeProcess, RedisServer, running, wait_until
 
 WORKER = """
-import json, sys
+import json, sys, time
 from decimal import Decimal
-from simpul import Simpul, current_job
+from simpul import IdTaken, Simpul, current_job
 
 url, topic, task, signal = sys.argv[1:]
 sp, effects = Simpul(url, timeout=60), []
@@ -49,6 +49,29 @@ def refused_in_new_jobs():
     with sp.lock(topic):
         return [before, job.step("after", lambda: Decimal("13")), job.step("second", lambda: "written")]
 
+@sp.task(topic, keep=3600)
+def mail(at):
+    effects.append("mail")
+
+def enqueue_mail(id):
+    try:
+        return "duplicate" if mail.options(id=id).enqueue(time.time()).is_duplicate else "enqueued"
+    except IdTaken:
+        return "taken"
+
+@sp.task(topic, keep=3600)
+def stamped():
+    job = current_job()
+    outside = enqueue_mail("outside")
+    return [outside, job.step("inside", lambda: [enqueue_mail("inside"), job.wait_for("paid")][0])]
+
+@sp.task(topic, keep=3600)
+def foreign():
+    current_job().wait_for("paid")
+    return enqueue_mail("foreign")
+
+if task == "foreign":
+    mail.options(id="foreign").enqueue(0)
 job = globals()[task].options(id="j").enqueue()
 if signal:
     job.signal(signal)
@@ -104,3 +127,12 @@ def test_worker_of_0_19_0_finishes_a_new_job_unless_it_has_a_call_inside_a_step(
     postponed = worker("old", "nested", "paid")
     assert (postponed["effects"], postponed["state"] in ("delayed", "ready")) == ([], True)
     assert worker("new", "nested", until="done")["effects"] == ["book"]
+
+
+def test_job_of_0_19_0_repeats_its_enqueue_with_a_timestamp_on_a_new_worker(worker: Worker) -> None:
+    assert worker("old", "stamped")["effects"] == ["mail", "mail"]
+    finished = worker("new", "stamped", "paid", until="done")
+    assert (finished["effects"], finished["result"]) == ([], ["duplicate", "duplicate"])
+
+    worker("new", "foreign")
+    assert worker("new", "foreign", "paid", until="done")["result"] == "taken"

@@ -83,6 +83,8 @@ class SentMessages:
         """Whether the records of all earlier runs are known."""
         self.has_records = False
         """Whether an earlier run has sent messages. It is known once `is_loaded`."""
+        self.has_older_calls = False
+        """Whether a worker of 0.19.0 or earlier has begun the job. It is known once `is_loaded`."""
         self.replayed: dict[JobAddress, OutgoingMessage] = {}
         """The messages that this run has not published, because an earlier one has."""
         self._run = run
@@ -122,6 +124,7 @@ class SentMessages:
                 earlier.on_loaded(stored)
                 self._earlier, self._occurrences = earlier, earlier.occurrences.copy()
                 self.has_records = bool(stored.sent)
+                self.has_older_calls = not stored.scoped and stored.postpone_ms is None
                 self.is_loaded = True
 
     def load(self, load_journal: Flow[None] | None, earlier: EarlierReplies) -> Flow[None]:
