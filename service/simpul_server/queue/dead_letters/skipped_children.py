@@ -79,7 +79,7 @@ class SkippedChildren:
             if child is None:
                 continue
             journal = decode_journal(child.journal)
-            if skipped := predicted_skip(child_id, job_of(child.job), journal):
+            if skipped := predicted_skip(child_id, job_of(child.job), journal, child.order_skip):
                 self.found.append((topic.name, skipped))
             else:
                 await self._search_below(journal)

@@ -130,3 +130,35 @@ async def test_redrive_of_a_parent_reports_the_child_that_stays_dead(job: Parent
 async def test_redrive_of_a_parent_reports_nothing_if_its_child_can_resume(job: Parent) -> None:
     await die_of_last_child(job)
     assert await job.ask("/queue/redrive", topic="t") == {"redriven": 1, "left": 0}
+
+
+async def die_of_first_child_of_key(job: Parent, *, is_overtaken: bool) -> None:
+    """Both children have one ordering key. The second is done if `is_overtaken`, and otherwise dead too."""
+    await job.start()
+    await job.children(2, each={"key": "acme"})
+    await job.run_children(fails=True)
+    await job.run_children(fails=not is_overtaken)
+    assert (await job.children(2))["step"]["children"]["failures"]
+    await job.send("bury")
+    await job.advance(MINUTE_MS)
+
+
+@pytest.mark.parametrize("force", [False, True])
+async def test_redrive_of_a_parent_reports_its_overtaken_child(job: Parent, force: bool) -> None:
+    await die_of_first_child_of_key(job, is_overtaken=True)
+    response = await job.ask("/queue/redrive", topic="t", force=force)
+    assert (response["redriven"], response.get("skipped_children")) == (1, 1)
+    assert "of topic 'c': A later message of its ordering key is done" in response["warning"]
+
+
+async def test_parent_gets_the_result_of_an_overtaken_child_that_was_forced_first(job: Parent) -> None:
+    await die_of_first_child_of_key(job, is_overtaken=True)
+    await job.ask("/queue/redrive", topic="c", force=True)
+    assert await job.run_children() == [0]
+    await redrive(job)
+    assert (await job.children(2))["step"]["result"] == [0, 1]
+
+
+async def test_redrive_of_a_parent_reports_nothing_if_all_children_of_a_key_are_dead(job: Parent) -> None:
+    await die_of_first_child_of_key(job, is_overtaken=False)
+    assert await job.ask("/queue/redrive", topic="t") == {"redriven": 1, "left": 0}
