@@ -26,7 +26,7 @@ class LockSections:
                 return (
                     f"the steps {other!r} and {step.name!r} run under one hold of the lock {held.names[0]!r}, which a "
                     "retry would release between them. Give the jobs an ordering key in place of the lock, or do the "
-                    "work under the lock in a single step"
+                    f"work under the lock in a single step, although this job then repeats the work of {other!r}"
                 )
         return None
 

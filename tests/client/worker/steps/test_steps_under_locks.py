@@ -30,6 +30,7 @@ def assert_waits_before_write(app: App, job: Job[Any]) -> None:
     status = job.status()
     assert (status.state, app.effects) == ("delayed", ["read"])
     assert "ordering key" in str(status.error)
+    assert "this job then repeats the work of" in str(status.error)
 
 
 def test_second_step_under_a_lock_waits_until_a_deploy_removes_the_lock(app: App) -> None:
