@@ -34,7 +34,7 @@ export class LockedSteps {
     const problem =
       `The steps "${previous.name}" and "${step.name}" run under the lock "${hold.name}", which a retry releases ` +
       "between them. Give the jobs an ordering key in place of the lock, or take the lock inside one step that has " +
-      "no further steps";
+      `no further steps, although this job then repeats the work of "${previous.name}"`;
     await this.refusedSteps.stop(step, new Error(problem));
   }
 }
