@@ -1,4 +1,4 @@
-"""A new TypeScript worker finishes a job of 0.19.0, which has stored the calls inside its steps under flat names."""
+"""A new TypeScript worker finishes a job of 0.19.0, whose inner calls have flat names, and its enqueues no header."""
 
 import os
 from pathlib import Path
@@ -57,11 +57,41 @@ assert.deepEqual(events, ["charge", "price 1", "price 2", "mail", "read", "write
 const names = [...cleanups, ...steps].map(({ name }) => name);
 assert.deepEqual(names, ["refund", "charge", "prices", "deployed", "mail", "bill", "read", "write", "end"]);
 assert.deepEqual(warnings, []);
+
+/** Runs a job whose calls have other arguments in each run, up to its wait. With a signal, it returns the result. */
+let stamp = 0;
+async function enqueueStamped({ currentJob, Simpul }, id, signal) {
+  const sp = new Simpul({ timeoutMs: 60_000 });
+  const [tasks, mails] = [sp.tasks(id, { keepMs: 600_000 }), sp.tasks(`${id}-mails`)];
+  const outcomeOf = (enqueueing) => enqueueing.then((job) => job.isDuplicate, (error) => error.reason);
+  const one = (id) => outcomeOf(mails.enqueue("mail", [stamp++], { id }));
+  const many = (id) => outcomeOf(mails.enqueueMany("mail", [{ args: [stamp++], id }]).then(([job]) => job));
+  await one("of a request");
+  const job = await tasks.enqueue("order", [], { id });
+  if (signal) await job.signal(signal);
+  tasks.worker({
+    async order() {
+      const { step, waitFor } = currentJob();
+      const outside = [await one("outside"), await many("in a list")];
+      const inside = await step("bill", () => one("inside").then((outcome) => waitFor("end").then(() => outcome)));
+      return [...outside, inside, ...(id === "new" ? [await one("of a request")] : [])];
+    },
+  });
+  const result = signal && (await job.result());
+  while (!signal && (await job.status()).state !== "delayed");
+  await sp.close();
+  return result;
+}
+
+await enqueueStamped(old, "old");
+assert.deepEqual(await enqueueStamped(current, "old", "end"), [true, true, true]);
+await enqueueStamped(current, "new");
+assert.deepEqual(await enqueueStamped(current, "new", "end"), [true, true, true, "other_arguments"]);
 """
 
 
 @pytest.mark.slow
-def test_job_of_0_19_0_finishes_with_flat_names_and_two_steps_under_a_lock(tmp_path: Path, server: RedisServer) -> None:
+def test_jobs_of_0_19_0_keep_flat_names_locked_steps_and_repeated_ids(tmp_path: Path, server: RedisServer) -> None:
     current, old = built(), tmp_path / "old.cjs"
     bundle_client(Release(COMMITS["0.19.0"], tmp_path).tree, old)
     with running([node := NodeProcess(tmp_path, server.url, **PATIENT)]):

@@ -73,6 +73,8 @@ export class Scope {
   beforeCall: ((path: string, request: object) => Promise<unknown> | undefined) | undefined;
   /** For the outermost scope: called when a call is refused. Only other code can correct a mistake. */
   onRefusal: ((error: Error, isMistake: boolean) => void) | undefined;
+  /** For the outermost scope: whether the loaded journal shows that 0.19.0 or an earlier release has begun the job. */
+  hasOlderCalls = false;
   /** For a phase whose function has ended. */
   outcome: "returned" | "failed" | undefined;
   private blockedCalls = 0;

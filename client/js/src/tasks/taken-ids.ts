@@ -95,8 +95,12 @@ function nameOfCaller(job: { topic: string; id: string }): string {
 function isOwnCall(topic: string, id: string, state: string, publishedBy: string | undefined): boolean {
   const job = jobStorage.getStore();
   if (!job) return false;
-  if (!ENDED_WITHOUT_RESULT.includes(state)) return isSamePublisher(publishedBy, nameOfCaller(job));
-  return publishedBy === nameOfCaller(job) && idUses.get(job)?.get(`${topic}\n${id}`) === 1;
+  if (ENDED_WITHOUT_RESULT.includes(state)) {
+    return publishedBy === nameOfCaller(job) && idUses.get(job)?.get(`${topic}\n${id}`) === 1;
+  }
+  // The calls of a worker of 0.19.0 or earlier have no header.
+  if (publishedBy === undefined) return currentScope()?.path.at(-1)!.hasOlderCalls ?? false;
+  return isSamePublisher(publishedBy, nameOfCaller(job));
 }
 
 function conflictOf(topic: string, { id, existing }: Enqueued): Conflict | undefined {

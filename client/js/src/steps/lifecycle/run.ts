@@ -180,6 +180,11 @@ export class Run {
     return (this.startedBackPressure ??= new BackPressure(this));
   }
 
+  /** Records that a worker of 0.19.0 or earlier has begun the job. */
+  onOlderJournal(): void {
+    this.root.hasOlderCalls = true;
+  }
+
   hasUsedTimeLimit(share: number): boolean {
     return this.elapsedMs > share * this.settings.timeLimitMs;
   }

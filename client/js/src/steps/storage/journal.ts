@@ -383,6 +383,7 @@ export class Journal {
       this.loadedAtMs = now_ms;
       this.sent = response.sent ?? [];
       this.isScoped = response.scoped ?? false;
+      if (!this.isScoped && !postpone_ms) this.run.onOlderJournal();
       this.earlierCleanups = cleanups;
       this.heldCleanups = cleanups.filter(({ message }) => message).map(({ name }) => name);
       this.owner.isInSaga = response.in_saga ?? false;
