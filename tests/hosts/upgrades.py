@@ -70,7 +70,7 @@ class TestGroupOfPreviousRelease:
     release = "0.19.0"
 
     def test_group_is_installed(self, site: Site, old: Path, new: Path) -> None:
-        site.install(old, "--failover simpul")
+        site.install(old)
         site.hosts[1].run("simpul-redis-cli config rewrite")  # which writes the default limits of the buffers
         site.hosts[2].run(f"""
             simpul-redis-cli config set repl-backlog-size 100mb
