@@ -53,13 +53,18 @@ def previous_image(pytestconfig: pytest.Config) -> str:
     return required(pytestconfig, "--previous-image")
 
 
+@pytest.fixture(scope="module")
+def sentinel_image(pytestconfig: pytest.Config) -> str:
+    return pytestconfig.getoption("--sentinel-image") or pytest.skip("give the image of 0.18.0 with --sentinel-image")
+
+
 @pytest.fixture
 def oldest_image(pytestconfig: pytest.Config) -> str:
     return pytestconfig.getoption("--oldest-image") or pytest.skip("give the image of 0.16.0 with --oldest-image")
 
 
 class TestGroupUpgrade:
-    def test_rollout_gives_a_pinned_redis_appendfsync_always_and_loses_nothing(
+    def test_rollout_gives_a_pinned_redis_the_latency_monitor_and_loses_nothing(
         self, namespace: Namespace, image: str, previous_image: str
     ) -> None:
         install_release(namespace, LATEST, previous_image, f"--set redis.failover=simpul,redis.image={previous_image}")
@@ -67,6 +72,8 @@ class TestGroupUpgrade:
             namespace.run(with_image(f"{CHECK}\n{UPGRADE}\n{ACTIVATE}", image))
             wait_until_healthy(namespace)
         assert (images_of_nodes(namespace), appendfsync_policies(namespace)) == ({image}, {"always"})
+        for server in SERVERS:
+            assert namespace.run(redis_cli(server, "config get latency-monitor-threshold")).split()[1] == "50"
 
 
 class TestSmallUpgrade:
@@ -85,9 +92,9 @@ class TestSmallUpgrade:
 
 
 @pytest.fixture(scope="class")
-def sentinel(namespace: Namespace, pytestconfig: pytest.Config) -> Namespace:
+def sentinel(sentinel_image: str, namespace: Namespace) -> Namespace:
     """Its primary is not the first server."""
-    install_release(namespace, WITH_SENTINEL, required(pytestconfig, "--previous-image"), "--set nodes.learners=1")
+    install_release(namespace, WITH_SENTINEL, sentinel_image, "--set nodes.learners=1")
     namespace.run(f"kubectl delete pod {SERVERS[0]}")
     wait_for_sentinels(namespace)
     return namespace
@@ -172,9 +179,9 @@ class TestStopAll:
 
 
 class TestLeaveTrial:
-    def test_jobs_and_keys_move_to_a_small_release(self, namespace: Namespace, image: str, previous_image: str) -> None:
+    def test_jobs_and_keys_move_to_a_small_release(self, namespace: Namespace, image: str, sentinel_image: str) -> None:
         previous = Release(WITH_SENTINEL, namespace.folder).tree
-        namespace.configure(previous, "trial", previous_image)
+        namespace.configure(previous, "trial", sentinel_image)
         namespace.run(f"""
             kubectl create secret generic simpul-redis --from-literal=password=secret
             kubectl create secret generic simpul --from-literal=SIMPUL_CLUSTER_SECRET=$(openssl rand -hex 32) \
