@@ -41,6 +41,7 @@ def test_group_keeps_its_invariants_in_random_histories_of_six_faults(start):
 
 
 @pytest.mark.slow
+@pytest.mark.timeout(1200)
 @pytest.mark.parametrize("name", BROKEN_RULES)
 def test_enumeration_finds_a_loss_if_a_rule_of_groups_is_broken(name, monkeypatch):
     rule = BROKEN_RULES[name]
