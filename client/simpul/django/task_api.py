@@ -38,7 +38,7 @@ class TaskApi:
         self._normalize_json: Any = utils.normalize_json
 
     def normalize_json(self, value: Any) -> Any:
-        """Django's function of this name, which copies the value. For plain JSON, this is ten times as fast."""
+        """Copies the value as Django's function of this name does, but plain JSON without recursion in Python."""
         if outer_classes(value) <= {dict, list}:
             return msgspec.to_builtins(value)
         return self._normalize_json(value)

@@ -37,7 +37,7 @@ NEW_ARGUMENTS: set[tuple[str, str]] = {
     ("queue.steps", "scoped"),
     ("queue.stop_children", "times_wait"),
 }
-"""Arguments that the last release lacks, with their scripts. List one only if it is empty in all its requests."""
+"""Arguments that the last release lacks, with their scripts. List one only if its requests work without it."""
 REMOVED_ARGUMENTS: set[tuple[str, str]] = {("queue.stop_awaiting_cleanup", "not_before_ms")}
 """Arguments that only the last release has. List one only if it came last, and its script has no operation's name."""
 INSERTED_ARGUMENTS: set[tuple[str, str]] = {("queue.move_in", "force")}
