@@ -4,6 +4,7 @@
     python -m tests.server.decisions.group.histories --faults 6 --random 20000
 
 Run both before you commit a change to `decisions/leader/group/core`. The exit status is 1 if an invariant fails.
+The first takes hours on one core. Use `--start` to divide the starts among several processes.
 The invariants have only the exceptions that "What can still be lost" in docs/operate/replicas.md states.
 """
 

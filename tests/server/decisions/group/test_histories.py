@@ -9,14 +9,17 @@ from tests.server.decisions.group.faults import STARTS, faults
 from tests.server.decisions.group.histories import explore, walk
 from tests.server.decisions.group.invariants import Violation
 
-LARGE_STARTS = ("empty servers with appendfsync always", "a slow replica", "a full disk")
-"""A disk can be repaired at any step, which multiplies the worlds. CI tries these starts in random histories only."""
 SICK_DISK = "gets (slow|full)"
+OTHER_KINDS = f"^(?!.*{SICK_DISK})"
+LARGE_STARTS = ("empty servers with appendfsync always", "a slow replica", "a full disk")
+"""A disk can be repaired at any step, which multiplies the worlds. Two faults of all kinds after all starts take hours,
+so these starts get one fault, and only the shipped set-up gets a sick disk as one of two faults."""
+OTHER_STARTS = [start for start in STARTS if start not in LARGE_STARTS]
 
 
-@pytest.mark.parametrize("start", [start for start in STARTS if start not in LARGE_STARTS])
+@pytest.mark.parametrize("start", OTHER_STARTS)
 def test_group_keeps_its_invariants_after_any_one_fault(start):
-    assert explore(STARTS[start](), 1, f"^(?!.*{SICK_DISK})") > 1
+    assert explore(STARTS[start](), 1, OTHER_KINDS) > 1
 
 
 @pytest.mark.parametrize("start", ["appendfsync always", "two servers", "minimum 0"])
@@ -25,11 +28,18 @@ def test_group_keeps_its_invariants_with_any_one_slow_or_full_disk(start):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("start", LARGE_STARTS)
+def test_large_start_keeps_the_invariants_after_one_fault_of_any_kind(start):
+    assert explore(STARTS[start](), 1) > 1
+
+
+@pytest.mark.slow
 @pytest.mark.release
 @pytest.mark.timeout(3600)
-@pytest.mark.parametrize("start", STARTS)
+@pytest.mark.parametrize("start", OTHER_STARTS)
 def test_group_keeps_its_invariants_after_any_two_faults(start):
-    assert explore(STARTS[start](), 2) > explore(STARTS[start](), 1)
+    kinds = "" if start == "appendfsync always" else OTHER_KINDS
+    assert explore(STARTS[start](), 2, kinds) > explore(STARTS[start](), 1, kinds)
 
 
 @pytest.mark.slow
