@@ -103,10 +103,11 @@ def require_recovery(world: "World") -> None:
 
 def _has_lost_first_fence(world: "World") -> bool:
     """Whether a new cluster has lost its processes before any disk had its data. It looks like one without its
-    volumes."""
-    is_member_running = any(member.run_id == server.run_id for member in world.log.members for server in world.servers)
+    volumes. A member that a failed full copy has emptied proves no more than one that has restarted."""
+    intact = {server.run_id for server in world.servers if not server.has_failed_to_load}
+    has_witness = any(member.run_id in intact for member in world.log.members)
     has_fence = any(generation_in(server.data) for server in world.servers)
-    return world.log.generation > 0 and not (has_fence or is_member_running)
+    return world.log.generation > 0 and not (has_fence or has_witness)
 
 
 def require_service(world: "World") -> None:

@@ -5,9 +5,9 @@ from random import Random
 import pytest
 
 from tests.server.decisions.group.broken_rules import BROKEN_RULES
-from tests.server.decisions.group.faults import STARTS, faults
+from tests.server.decisions.group.faults import STARTS, faults, repairs
 from tests.server.decisions.group.histories import explore, walk
-from tests.server.decisions.group.invariants import Violation
+from tests.server.decisions.group.invariants import Violation, require_recovery
 
 SICK_DISK = "gets (slow|full)"
 OTHER_KINDS = f"^(?!.*{SICK_DISK})"
@@ -110,3 +110,18 @@ def test_chosen_server_that_lost_its_unsaved_copy_does_not_stand_in_for_the_in_s
     for fault in ("a restarts at once, disk empty", "c restarts at once, disk current"):
         world = dict(faults(world))[fault]()
     assert not any(server.is_primary for server in world.settled().servers)
+
+
+def test_new_cluster_whose_only_member_was_emptied_waits_for_an_operator_and_then_recovers():
+    """That replica has kept running, but may have lost the first fence. So empty servers do not prove a first start."""
+    world = STARTS["empty servers"]()
+    while not world.log.members:
+        world = world.step()
+    for fault in ("a full copy to b fails", "a restarts at once, disk current"):
+        world = dict(faults(world))[fault]()
+    world = dict(repairs(world))["b is connected again"]().settled()
+    assert not any(server.is_primary for server in world.servers)
+    require_recovery(world)
+    world = dict(faults(world))["simpul redis failover a --accept-loss"]().settled()
+    assert world.accepted_primary(world.log).address == "a"
+    assert len(world.log.members) == 2
