@@ -292,6 +292,7 @@ for (const [title, locked] of Object.entries(LOCKED)) {
   const twoSteps = (step) => () => step("a").then(() => step("b"));
   for (const [shape, program] of Object.entries({
     "a semaphore": ({ step, lock }) => lock(twoSteps(step), { limit: 2 }),
+    "a semaphore with one permit": ({ step, lock }) => lock(twoSteps(step), { limit: 1 }),
     "a shared lock": ({ step, lock }) => lock(twoSteps(step), { shared: true }),
     "one hold for each": ({ step, lock }) => lock(() => step("a")).then(() => lock(() => step("b"))),
     "one hold in each branch": ({ step, lock }) => Promise.all(["a", "b"].map((name) => lock(() => step(name), {}, name))),
