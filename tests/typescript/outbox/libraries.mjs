@@ -23,7 +23,9 @@ function withPg(url, max) {
 
 async function withPostgresJs(url, max, options = { transform: "camel" }) {
   const { default: postgres } = await import("postgres");
-  const pool = postgres(url, { max, prepare: false, onnotice() {}, transform: postgres[options.transform] });
+  const transform = postgres[options.transform];
+  const pipelining = url === process.env.PGBOUNCER_URL ? { max_pipeline: 1 } : {}; // PgBouncer 1.18 would hang
+  const pool = postgres(url, { max, prepare: false, onnotice() {}, transform, ...pipelining });
   const close = () => pool.end({ timeout: 0 });
   return { pool, transaction: (work) => pool.begin(work), run: (on, sql) => on.unsafe(sql), close };
 }
