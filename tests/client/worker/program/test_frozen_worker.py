@@ -153,6 +153,7 @@ def test_thawed_worker_skips_prefetched_messages(shop: Shop, options: str, varia
     shop.wait_for("slow")
     worker.send_signal(signal.SIGSTOP)
     assert shop.topic.status().ready == 0
+    wait_for_a_visibility_timeout(shop)  # the worker counts it from the response, which it may have read late
     finish_elsewhere(shop, 2)
     (shop.folder / "thawed").touch()
     worker.send_signal(signal.SIGCONT)
