@@ -165,6 +165,11 @@ class SagaRules(Rules):
             if not self._may_be_skipped(run, skipped.reason):
                 yield f"a redrive after {run.label} was skipped as {skipped.reason}"
 
+    def _may_be_dead(self, cleanup: _Cleanup) -> bool:
+        """An import makes a dead letter of a job whose cancel had not ended."""
+        is_imported_as_dead = self._faults("cancel", id=cleanup.registered.id) and self._faults("export_import")
+        return bool(is_imported_as_dead) or any(attempt.find("settled", how="bury") for attempt in cleanup.runs)
+
     def _may_be_skipped(self, run: Run, reason: str) -> bool:
         parent_id = run.begin.parent
         match reason:
@@ -174,7 +179,7 @@ class SagaRules(Rules):
                 return bool(self._of_journal(run, "concluded"))
             case "cleanup_dead":
                 own = [cleanup for cleanup in self._cleanups if cleanup.owner.begin.id == run.begin.id]
-                return any(attempt.find("settled", how="bury") for cleanup in own for attempt in cleanup.runs)
+                return any(map(self._may_be_dead, own))
             case "job_restarted":
                 return bool(self._history.find("redriven", id=parent_id, restart=True))
             case "parent_undone":

@@ -372,6 +372,9 @@ CASES: dict[str, dict[str, list[Events]]] = {
         "released cleanup": skipped_redrive("job", "cleanup_released", REGISTRATION),
         "stored failure": skipped_redrive("job", "continued_after_failure", first.event("concluded")),
         "dead cleanup": skipped_redrive("job", "cleanup_dead", REGISTRATION + cleanup.run("refund", "bury")),
+        "cleanup that is cancelled during a move": skipped_redrive(
+            "job", "cleanup_dead", REGISTRATION + fault("cancel", id="cleanup") + IMPORT
+        ),
         "restarted parent": skipped_redrive("child", "job_restarted", RESTART),
         "undone parent": skipped_redrive("child", "parent_undone", REGISTRATION + CANCEL),
     },

@@ -181,7 +181,7 @@ export async function interpret(program, { client, sp, folder, interrupt }) {
             const timeoutMs = signal === "missing" ? SLEEP_MS : undefined;
             values.push((await job.waitForAny([path], { name, timeoutMs })).data);
           } catch (error) {
-            if (error.name !== "TimeoutError") throw error;
+            if (error.code !== "signal_timeout") throw error;
             values.push("timed out");
           }
         }

@@ -71,4 +71,5 @@ EXAMPLES = {
         for name in ("zod", "gaxios", "aws", "own class")
     },
 }
-"""The workers of 0.19.0 run each of them wrongly."""
+RIGHT_ON_0_19_0 = {"error of aws"}
+"""The workers of 0.19.0 run all other examples wrongly. The AWS SDK recognizes its errors by their fields."""

@@ -9,7 +9,7 @@ import pytest
 from tests.harness.nodes.releases import COMMITS, Release
 from tests.harness.suite.release_tier import cases
 from tests.harness.support import ROOT
-from tests.job_programs.replays.fresh_workers.examples import EXAMPLES
+from tests.job_programs.replays.fresh_workers.examples import EXAMPLES, RIGHT_ON_0_19_0
 from tests.job_programs.replays.fresh_workers.generator import generate
 from tests.job_programs.replays.fresh_workers.trial import KINDS, FreshWorkers, Trial
 
@@ -50,7 +50,7 @@ def test_example_has_the_ledger_of_an_uninterrupted_run_or_a_justified_stop(
 
 
 @pytest.mark.release
-@pytest.mark.parametrize(("kind", "name"), EXAMPLE_CASES)
+@pytest.mark.parametrize(("kind", "name"), [case for case in EXAMPLE_CASES if case[1] not in RIGHT_ON_0_19_0])
 def test_example_finds_the_fault_of_an_earlier_release(
     shared_movable_url: str, workers_with_flat_names: FreshWorkers, tmp_path: Path, kind: str, name: str
 ) -> None:
