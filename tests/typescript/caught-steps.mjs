@@ -381,6 +381,32 @@ for (const [title, pause] of Object.entries({
   });
 }
 
+for (const [title, around, firstMs, laterMs] of [
+  ["together, and the second later in a replay", (work) => work(), [5, 5], [5, 100]],
+  ["together, and the first later in a replay", (work) => work(), [5, 5], [100, 5]],
+  ["inside limiters, in another order than in a replay", (work) => pLimit(1)(work), [5, 50], [100, 5]],
+]) {
+  test(`two steps that time out ${title} both lose again`, async (t) => {
+    shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
+    const [{ ledger, effect }, begun, decided] = [shop(), [gate(), gate()], gate()];
+    const { job } = await durable(t, async (job) => {
+      const delaysMs = ledger.length === 0 ? firstMs : laterMs;
+      const allBegun = Promise.all(begun.map(({ opened }) => opened));
+      const timers = new Map(delaysMs.map((ms) => [ms, allBegun.then(() => timer(ms, "decline"))]));
+      const decide = async (index) => {
+        const quote = job.step(`quote ${index}`, () => (begun[index].open(), decided.opened));
+        const name = `${await Promise.race([quote, timers.get(delaysMs[index])])} ${index}`;
+        await job.step(name, effect(name));
+      };
+      await Promise.all([0, 1].map((index) => around(() => decide(index))));
+      decided.open("accept");
+      await suspend(job);
+    });
+    await job.result();
+    assert.deepEqual(ledger.sort(), ["decline 0", "decline 1"]);
+  });
+}
+
 /** Returns whether the step has won. In the first run it loses, and ends when `decided` is opened. */
 function raceOfQuote(job, { begun, decided, stored }) {
   const quote = job.step("quote", () => (begun.open(), decided.opened));

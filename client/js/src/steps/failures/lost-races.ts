@@ -2,7 +2,8 @@
  * Keeps the winner of a race between a step and something that is not stored, such as a plain timer.
  *
  * A replayed step returns at once, and would win. So an entry records that the step was overtaken by the job's next
- * call, and in a replay the step waits until the job makes that call again.
+ * call, and in a replay the step waits until the job makes that call again. If concurrent branches have made several
+ * calls, any of them may follow from the step's own timer, so the step waits for all.
  *
  * The entry is stored at once if the job's function has provably stopped awaiting the step. Otherwise the step is only
  * a suspect, because a delay in each replay would harm jobs without a race. It gets its entry when a replay goes on
@@ -57,6 +58,8 @@ export class LostRaces {
   private readonly unconfirmed = new Map<string, Overtaking>();
   /** The suspects that get an entry if the job is suspended before a result has carried their suspicion. */
   private readonly likelyLosers: string[] = [];
+  /** For each running step, the latest calls that may have overtaken it. */
+  private readonly overtakers = new WeakMap<StepCall, string[]>();
   private nextCheck: Check | undefined;
   private graceEndsAt: number | undefined;
   private heldCount = 0;
@@ -104,8 +107,12 @@ export class LostRaces {
       if (--checksLeft === 0) break;
     }
     const returned = sinceLastCall.filter(isBeside);
-    const slow = running.filter(({ scope }) => now() - scope!.startedAt >= RACE_MS_MIN).map(({ scope }) => scope!.name);
-    return running.length + returned.length > 0 ? { running, returned, slow } : undefined;
+    if (running.length + returned.length === 0) return undefined;
+    const slow = running.filter(({ scope }) => now() - scope!.startedAt >= RACE_MS_MIN);
+    for (const call of slow) {
+      this.overtakers.set(call, [...this.otherOvertakers(call, name), name.toWellFormed()].slice(-SUSPECTS_MAX));
+    }
+    return { running, returned, slow: slow.map(({ scope }) => scope!.name) };
   }
 
   async storeBefore(next: Scope, { running, returned, slow }: Suspects): Promise<void> {
@@ -130,13 +137,18 @@ export class LostRaces {
     }
     const areAwaited = await Promise.all(running.map((call) => check.areAwaited.get(call)!));
     const left = running.filter((_, index) => !areAwaited[index]);
+    for (const call of running) {
+      if (!left.includes(call)) this.overtakers.set(call, this.otherOvertakers(call, next.name));
+    }
     const isNextAwaited = left.length > 0 && check.tracesLeft-- > 0 && (await isAwaitedByJob());
     for (const call of left) {
       const { name, isClosed } = call.scope!;
       if (entries.has("overtaken", name)) continue;
-      if (isNextAwaited && !isClosed) entries.store(next, "overtaken", name, overtaking);
-      else if (isClosed) journal.notes.addSuspect(name, overtaking);
-      else journal.notes.addRunningSuspect(name, overtaking);
+      const others = this.otherOvertakers(call, next.name);
+      const byAll = others.length > 0 ? { ...overtaking, others } : overtaking;
+      if (isNextAwaited && !isClosed) entries.store(next, "overtaken", name, byAll);
+      else if (isClosed) journal.notes.addSuspect(name, byAll);
+      else journal.notes.addRunningSuspect(name, byAll);
     }
   }
 
@@ -164,7 +176,11 @@ export class LostRaces {
   untilOvertaken(step: Scope, callNumber: number): Promise<void> | undefined {
     const ending = this.entries.earlier("overtaken", step.name)?.result;
     if (!ending || this.journal.notes.suspects.get(step.name.toWellFormed()) === null) return undefined;
-    return this.hold(step, callNumber, ending.next, ending.run_ms + REPLAY_MARGIN_MS);
+    return this.hold(step, callNumber, ending);
+  }
+
+  private otherOvertakers(call: StepCall, next: string): string[] {
+    return this.overtakers.get(call)?.filter((name) => name !== next.toWellFormed()) ?? [];
   }
 
   /** A slow step may have been overtaken by the sleep, wait or children that the journal has next. */
@@ -187,16 +203,18 @@ export class LostRaces {
     return { begun, areAwaited: new Map(), tracesLeft: SUSPECTS_MAX };
   }
 
-  private async hold(step: Scope, callNumber: number, next: string, waitMs: number): Promise<void> {
+  private async hold(step: Scope, callNumber: number, { next, others = [], run_ms }: Overtaking): Promise<void> {
     const isNeedless = () => Boolean(step.phaseOutcome ?? this.run.owner.interruption);
-    const isOver = () => isNeedless() || this.entries.wasCalledAfter(next, callNumber);
+    const isOvertaken = () => this.entries.wasCalledAfter(next, callNumber);
+    const areOthersCalled = () => others.every((name) => this.entries.wasCalledAfter(name, 0));
+    const isOver = () => isNeedless() || (isOvertaken() && areOthersCalled());
     const stored = this.journal.earlierStep(step.name);
     const release = stored && isConcluded(stored) ? this.run.order.holdFrom(stored.position) : undefined;
     this.heldCount++;
-    await waitAtMost(waitMs, step.changed.until(isOver));
+    await waitAtMost(run_ms + REPLAY_MARGIN_MS, step.changed.until(isOver));
     this.heldCount--;
     release?.();
-    if (!isOver()) this.journal.notes.addSuspect(step.name, null);
+    if (!isNeedless() && !isOvertaken()) this.journal.notes.addSuspect(step.name, null);
     step.startedAt = now();
   }
 }

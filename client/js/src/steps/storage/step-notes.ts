@@ -13,6 +13,8 @@ const DOUBT_BYTES_MAX = 64;
 /** The job has gone on to a call, and no stored outcome had led to it. */
 export interface Overtaking {
   next: string;
+  /** Further such calls of concurrent branches. */
+  others?: string[];
   /** How long the run had lasted by then. */
   run_ms: number;
 }
