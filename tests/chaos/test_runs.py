@@ -43,6 +43,7 @@ def test_replication_group_needs_no_operator_after_a_power_cut(name: str, tmp_pa
         "group_primary_dies_beside_slow_replica",
         "group_copies_fail_on_full_disk",
         "group_restart_with_full_disk",
+        "group_restart_with_full_disk_of_primary",
     ],
 )
 def test_replication_group_serves_with_one_sick_disk(name: str, tmp_path: Path) -> None:

@@ -4,6 +4,7 @@ A *host* is a server and the node of the same number. Their disks stall together
 No nemesis gives an operator's order, and only the one with `everysec` excuses a lost write.
 """
 
+import itertools
 import random
 import time
 from collections.abc import Iterator, Sequence
@@ -36,6 +37,8 @@ SLOW_FSYNC_MS = 60
 SLOW_S = 8.0
 SICK_FSYNC_MS = 400
 """So slow that the leader takes the server out of the path of writes."""
+_WRITE_BYTES = 200
+"""More than the pings of a primary add to its offset in a minute."""
 _LEFT_OUT = "stays out of the in-sync set"
 STALL_S = 2.0
 STALLS = 3
@@ -159,15 +162,33 @@ def group_copies_fail_on_full_disk(world: World, rng: random.Random) -> None:
 
 @group_nemesis(DISKS, failovers=3, has_survivor=False)
 def group_restart_with_full_disk(world: World, rng: random.Random) -> None:
+    _restart_with_full_disk(world, rng.choice(in_sync(world)[1:]))
+
+
+@group_nemesis(DISKS, failovers=3, has_survivor=False)
+def group_restart_with_full_disk_of_primary(world: World, _rng: random.Random) -> None:
+    """Its copy is the best by an unacknowledged write, so the leader promotes it until its disk has room."""
+    primary, *replicas = in_sync(world)
+    for replica in replicas:
+        replica.pause()
+    with primary.client() as client:
+        ahead = client.info("replication")["master_repl_offset"] + _WRITE_BYTES
+        wait_until(lambda: client.info("replication")["master_repl_offset"] > ahead, "an unconfirmed write")
+    _restart_with_full_disk(world, primary, exits_until_room=3)
+
+
+def _restart_with_full_disk(world: World, full: FaultyDiskMember, exits_until_room: int | None = None) -> None:
     """A server that exits for its full disk is started again, as its supervisor would do."""
-    full = rng.choice(in_sync(world))
     cut_power(*world.group.servers)
     full.disk.fill()
     for server in world.group.servers:
         server.start(wait=False)
+    exits = itertools.count(1)
 
     def accepts_writes() -> bool:
         if full.process.poll() is not None:
+            if next(exits) == exits_until_room:
+                full.disk.heal()
             full.start(wait=False)
         return working_node(world).post("/cache/put", {"key": "works", "value": 1}).status == 200
 
