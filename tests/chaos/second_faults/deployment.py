@@ -80,7 +80,8 @@ class Deployment:
         self.nodes: dict[str, NodeProcess] = {}
         self.hosts: dict[str, str] = {}
         self.data_servers = ("primary", "candidate", "replica")[: setup.replicas + 1]
-        self.combines_calls = not (setup.is_cluster or setup.has_old_followers or release)
+        self.has_old_nodes = setup.has_old_followers or bool(release)
+        self.combines_calls = not (setup.is_cluster or self.has_old_nodes)
         """Whether the nodes must offer combined puts and rate limits. Earlier releases may lack them."""
         self._folder, self._flavour = folder, flavour
         self._stalled: set[str] = set()

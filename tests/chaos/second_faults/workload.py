@@ -52,7 +52,7 @@ class Workload:
         self._async_topic = AsyncSimpul(site.url, timeout=TIMEOUT_S).topic("numbers")
         command = ["node", Path(__file__).with_name("publisher.cjs"), ROOT / "client" / "js", site.url, str(TIMEOUT_S)]
         self._typescript = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
-        self._start_readme_program(site.url, folder)
+        self._start_readme_program(site, folder)
 
         callers = {
             "blocking": (self._publish, self.publishes),
@@ -72,10 +72,13 @@ class Workload:
         threads = ThreadPoolExecutor(len(callers))
         self._callers = [threads.submit(self._repeat, name, *caller) for name, caller in callers.items()]
 
-    def _start_readme_program(self, url: str, folder: Path) -> None:
+    def _start_readme_program(self, site: Deployment, folder: Path) -> None:
         (source,) = re.findall(r"```python\n(# shop\.py\n.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)
+        if site.has_old_nodes:  # they refuse this client's declaration of settings
+            source = source.replace(", max_deliveries=10, backoff=10", "")
+            self._node.ok("/queue/settings", topic="reports", max_deliveries=10, backoff_ms=10_000)
         program = folder / "shop.py"
-        program.write_text(re.sub(r'"http://[^"]*"', repr(url), source))
+        program.write_text(re.sub(r'"http://[^"]*"', repr(site.url), source))
         self._write_report = runpy.run_path(str(program), run_name="shop")["write_report"]
         self._shop_output = folder / "shop.out"
         with self._shop_output.open("w") as output, (folder / "shop.log").open("w") as log:
