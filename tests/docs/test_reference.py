@@ -43,6 +43,7 @@ LIMITS = {name for name in vars(limits) if name.isupper()}
 OTHER_WORDS = {
     *("cold_start", "task_stats"),  # benchmarks
     "check_at",  # a column of the outbox
+    "max_pipeline",  # an option of postgres.js
     # what Redis and redis-py call things
     *("REDISCLI_AUTH", "run_id", "master_replid", "used_memory", "evicted_keys"),
     *("CERT_NONE", "socket_timeout", "decode_responses"),
