@@ -4,6 +4,7 @@ import os
 import shutil
 import signal
 import subprocess
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -126,17 +127,34 @@ def test_commands_do_not_outlive_a_killed_worker(work: Work, numbers: tuple[int,
     processes = pids(worker, 6)
     for number in numbers[:-1]:
         os.killpg(worker.pid, number)
-        read_until(worker.stderr, "finishing the running jobs")
-        wait_until(lambda: not handles_sigterm(worker.pid), "the default handlers")
+        # A KeyboardInterrupt inside asyncio's own code can make it lose a task.
+        read_until(worker.stderr, "Stopping, but still handling")
+        wait_until(partial(is_asleep, worker.pid), "the loop to be idle")
     os.killpg(worker.pid, numbers[-1])
     assert worker.wait(DEADLINE_S) != 0
     wait_until_ended(processes)
     assert work.topic.status().inflight == 2
 
 
-def handles_sigterm(pid: int) -> bool:
-    fields = dict(line.split(":", 1) for line in Path(f"/proc/{pid}/status").read_text().splitlines())
-    return bool(int(fields["SigCgt"], 16) & 1 << (signal.SIGTERM - 1))
+def is_asleep(pid: int) -> bool:
+    return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] == "S"
+
+
+def test_second_ctrl_c_stops_the_worker_if_it_interrupts_the_task_that_awaits_the_jobs(work: Work) -> None:
+    interrupt_that_task = (
+        "from simpul.worker import crew\n"
+        "wait = crew._until_set_or_done\n"
+        "async def wait_and_interrupt(*arguments):\n"
+        "    await wait(*arguments)\n"
+        "    signal.raise_signal(signal.SIGINT)\n"
+        "crew._until_set_or_done = wait_and_interrupt\n"
+    )
+    work.topic.publish(1)
+    worker = work.start(WITH_CHILDREN, program=program_with(interrupt_that_task))
+    processes = pids(worker, 3)
+    worker.send_signal(signal.SIGINT)
+    assert worker.wait(DEADLINE_S) != 0
+    wait_until_ended(processes)
 
 
 def test_command_that_has_only_just_started_does_not_outlive_a_killed_worker(work: Work) -> None:
