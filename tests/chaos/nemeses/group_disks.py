@@ -167,7 +167,7 @@ def group_restart_with_full_disk(world: World, rng: random.Random) -> None:
 
 @group_nemesis(DISKS, failovers=3, has_survivor=False)
 def group_restart_with_full_disk_of_primary(world: World, _rng: random.Random) -> None:
-    """Its copy is the best by an unacknowledged write, so the leader promotes it until its disk has room."""
+    """The primary is ahead by an unacknowledged write, so the leader promotes it until its disk has free space."""
     primary, *replicas = in_sync(world)
     for replica in replicas:
         replica.pause()

@@ -4,7 +4,6 @@ import os
 import shutil
 import signal
 import subprocess
-from functools import partial
 from pathlib import Path
 
 import pytest
@@ -12,7 +11,7 @@ import pytest
 from tests.client.cli.processes import PROGRAM, pids
 from tests.client.cli.queue_work.shell_worker import UNTIL_FINISH, Work, program_with, read_until, wait_until_ended
 from tests.harness.clients.client_clock import ClientClock
-from tests.harness.process_state import is_running
+from tests.harness.process_state import is_running, is_sleeping
 from tests.harness.support import DEADLINE_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -127,17 +126,13 @@ def test_commands_do_not_outlive_a_killed_worker(work: Work, numbers: tuple[int,
     processes = pids(worker, 6)
     for number in numbers[:-1]:
         os.killpg(worker.pid, number)
-        # A KeyboardInterrupt inside asyncio's own code can make it lose a task.
+        # Wait for an idle loop, because asyncio can lose a task if Ctrl-C interrupts its own code.
         read_until(worker.stderr, "Stopping, but still handling")
-        wait_until(partial(is_asleep, worker.pid), "the loop to be idle")
+        wait_until(lambda: is_sleeping(worker.pid), "the loop to be idle")
     os.killpg(worker.pid, numbers[-1])
     assert worker.wait(DEADLINE_S) != 0
     wait_until_ended(processes)
     assert work.topic.status().inflight == 2
-
-
-def is_asleep(pid: int) -> bool:
-    return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[0] == "S"
 
 
 def test_second_ctrl_c_stops_the_worker_if_it_interrupts_the_task_that_awaits_the_jobs(work: Work) -> None:

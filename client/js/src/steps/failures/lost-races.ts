@@ -137,6 +137,7 @@ export class LostRaces {
     }
     const areAwaited = await Promise.all(running.map((call) => check.areAwaited.get(call)!));
     const left = running.filter((_, index) => !areAwaited[index]);
+    // This call has not overtaken the steps that the job still awaits.
     for (const call of running) {
       if (!left.includes(call)) this.overtakers.set(call, this.otherOvertakers(call, next.name));
     }
@@ -145,10 +146,10 @@ export class LostRaces {
       const { name, isClosed } = call.scope!;
       if (entries.has("overtaken", name)) continue;
       const others = this.otherOvertakers(call, next.name);
-      const byAll = others.length > 0 ? { ...overtaking, others } : overtaking;
-      if (isNextAwaited && !isClosed) entries.store(next, "overtaken", name, byAll);
-      else if (isClosed) journal.notes.addSuspect(name, byAll);
-      else journal.notes.addRunningSuspect(name, byAll);
+      const withOthers = others.length > 0 ? { ...overtaking, others } : overtaking;
+      if (isNextAwaited && !isClosed) entries.store(next, "overtaken", name, withOthers);
+      else if (isClosed) journal.notes.addSuspect(name, withOthers);
+      else journal.notes.addRunningSuspect(name, withOthers);
     }
   }
 

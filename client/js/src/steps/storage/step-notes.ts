@@ -13,7 +13,7 @@ const DOUBT_BYTES_MAX = 64;
 /** The job has gone on to a call, and no stored outcome had led to it. */
 export interface Overtaking {
   next: string;
-  /** Further such calls of concurrent branches. */
+  /** The calls of concurrent branches that may also have overtaken the step. */
   others?: string[];
   /** How long the run had lasted by then. */
   run_ms: number;
