@@ -8,10 +8,6 @@ def is_running(pid: int) -> bool:
     return _status(pid)[0] != "Z"
 
 
-def is_sleeping(pid: int) -> bool:
-    return _status(pid)[0] == "S"
-
-
 def children_of(pids: Collection[int]) -> list[int]:
     everyone = [int(entry.name) for entry in Path("/proc").iterdir() if entry.name.isdigit()]
     return [pid for pid in everyone if _status(pid)[1] in pids]

@@ -7,8 +7,8 @@ import os
 import signal
 import sys
 import threading
-from collections.abc import Callable, Iterable
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import ExitStack, contextmanager, suppress
 from typing import Any
 
 _DEFAULTS: dict[int, Any] = {signal.SIGTERM: signal.SIG_DFL, signal.SIGINT: signal.default_int_handler}
@@ -17,10 +17,53 @@ _masks: dict[int, Iterable[int]] = {}
 """The blocked signals of each thread that is forking now."""
 
 
-def catch(action: Callable[[], None]) -> Callable[[], None]:
-    """Calls `action` in the running event loop when a signal comes. Returns a function that ends this. Only the main
+@contextmanager
+def catching_first(action: Callable[[], None]) -> Iterator[None]:
+    """Calls `action` in the running event loop at the first signal. A second one has its usual effect. Only the main
     thread can receive signals; in others nothing happens.
     """
+    handlers = ExitStack()
+    is_waiting = True
+
+    def on_signal() -> None:
+        nonlocal is_waiting
+        if is_waiting:  # the loop may have queued this call before its handler was removed
+            is_waiting = False
+            action()
+            handlers.close()
+            handlers.enter_context(_interrupting_between_callbacks())
+
+    handlers.callback(_catch(on_signal))
+    try:
+        yield
+    finally:
+        is_waiting = False
+        handlers.close()
+
+
+@contextmanager
+def _interrupting_between_callbacks() -> Iterator[None]:
+    """Lets the event loop raise the KeyboardInterrupt of a Ctrl-C. Inside asyncio's own code, that exception can leave
+    a task that never ends, and the program would wait for it. A further Ctrl-C also interrupts a blocked loop.
+    """
+    global _is_catching  # noqa: PLW0603
+    loop = asyncio.get_running_loop()
+
+    def interrupt_soon(*_: object) -> None:
+        signal.signal(signal.SIGINT, signal.default_int_handler)
+        loop.call_soon_threadsafe(signal.default_int_handler, signal.SIGINT, None)
+
+    _is_catching = True
+    signal.signal(signal.SIGINT, interrupt_soon)
+    try:
+        yield
+    finally:
+        signal.signal(signal.SIGINT, signal.default_int_handler)
+        _is_catching = False
+
+
+def _catch(action: Callable[[], None]) -> Callable[[], None]:
+    """Returns a function that restores the default handlers."""
     global _is_catching  # noqa: PLW0603
     loop = asyncio.get_running_loop()
     try:

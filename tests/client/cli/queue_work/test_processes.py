@@ -11,7 +11,7 @@ import pytest
 from tests.client.cli.processes import PROGRAM, pids
 from tests.client.cli.queue_work.shell_worker import UNTIL_FINISH, Work, program_with, read_until, wait_until_ended
 from tests.harness.clients.client_clock import ClientClock
-from tests.harness.process_state import is_running, is_sleeping
+from tests.harness.process_state import is_running
 from tests.harness.support import DEADLINE_S, wait_until
 
 pytestmark = pytest.mark.slow
@@ -126,26 +126,59 @@ def test_commands_do_not_outlive_a_killed_worker(work: Work, numbers: tuple[int,
     processes = pids(worker, 6)
     for number in numbers[:-1]:
         os.killpg(worker.pid, number)
-        # Wait for an idle loop, because asyncio can lose a task if Ctrl-C interrupts its own code.
         read_until(worker.stderr, "Stopping, but still handling")
-        wait_until(lambda: is_sleeping(worker.pid), "the loop to be idle")
     os.killpg(worker.pid, numbers[-1])
     assert worker.wait(DEADLINE_S) != 0
     wait_until_ended(processes)
     assert work.topic.status().inflight == 2
 
 
-def test_second_ctrl_c_stops_the_worker_if_it_interrupts_the_task_that_awaits_the_jobs(work: Work) -> None:
-    interrupt_that_task = (
-        "from simpul.worker import crew\n"
-        "wait = crew._until_set_or_done\n"
-        "async def wait_and_interrupt(*arguments):\n"
-        "    await wait(*arguments)\n"
-        "    signal.raise_signal(signal.SIGINT)\n"
-        "crew._until_set_or_done = wait_and_interrupt\n"
-    )
+CTRL_C_IN_A_TASK = """
+from simpul.worker import crew
+wait = crew._until_set_or_done
+async def wait_and_interrupt(*arguments):
+    await wait(*arguments)
+    signal.raise_signal(signal.SIGINT)
+crew._until_set_or_done = wait_and_interrupt
+"""
+CTRL_C_BEFORE_A_TASK_RESUMES = """
+import asyncio
+from simpul.worker import crew
+wait, run = crew._until_set_or_done, asyncio.Handle._run
+def interrupt_and_run(handle):
+    if isinstance(getattr(handle._callback, "__self__", None), asyncio.Task):
+        asyncio.Handle._run = run
+        signal.raise_signal(signal.SIGINT)
+    run(handle)
+async def wait_and_interrupt(*arguments):
+    await wait(*arguments)
+    asyncio.Handle._run = interrupt_and_run
+    await asyncio.sleep(0)
+crew._until_set_or_done = wait_and_interrupt
+"""
+TWO_CTRL_C_IN_A_BLOCKED_LOOP = """
+import asyncio, time
+from simpul.worker import crew
+wait = crew._until_set_or_done
+async def wait_and_block(*arguments):
+    await wait(*arguments)
+    asyncio.get_running_loop().call_soon(interrupt_and_block)
+def interrupt_and_block():
+    signal.raise_signal(signal.SIGINT)
+    signal.raise_signal(signal.SIGINT)
+    time.sleep(600)
+crew._until_set_or_done = wait_and_block
+"""
+
+
+@pytest.mark.parametrize(
+    "prelude",
+    [CTRL_C_BEFORE_A_TASK_RESUMES, CTRL_C_IN_A_TASK, TWO_CTRL_C_IN_A_BLOCKED_LOOP],
+    ids=["inside asyncio", "inside a task", "blocked loop"],
+)
+def test_further_ctrl_c_stops_the_worker_wherever_it_arrives(work: Work, prelude: str) -> None:
     work.topic.publish(1)
-    worker = work.start(WITH_CHILDREN, program=program_with(interrupt_that_task))
+    worker = work.start(WITH_CHILDREN, program=program_with(prelude))
     processes = pids(worker, 3)
     worker.send_signal(signal.SIGINT)
     assert worker.wait(DEADLINE_S) != 0
