@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as immediate, setTimeout as timer } from "node:timers/promises";
+import { inspect } from "node:util";
 
 import pLimit from "p-limit";
 import { Reject, Retry, SimpulError } from "simpul";
@@ -461,6 +462,95 @@ for (const [title, pause] of Object.entries({
     assert.deepEqual([ledger, log.warnings], [["decline"], []]);
   });
 }
+
+/** A race that the step loses in the first run. The step has returned when `ended` resolves. */
+function lostRace(job, isFirst) {
+  const [begun, decided] = [gate(), gate()];
+  const quote = job.step("quote", () => (begun.open(), decided.opened));
+  const late = (isFirst ? begun.opened : Promise.resolve()).then(() => timer(20, "decline"));
+  const winner = Promise.race([quote, late]);
+  const ended = late.then(() => (decided.open("accept"), until(() => inspect(quote).includes("accept"))));
+  return { winner, ended };
+}
+
+for (const [place, around] of Object.entries({ "the job": (work) => work(), "a limiter": (work) => pLimit(1)(work) })) {
+  for (const [title, decide] of Object.entries({
+    "another branch calls first": async (job, { winner, ended }) => {
+      const other = ended.then(() => job.step("other", () => {}));
+      const choice = await winner;
+      await (choice === "decline" && other.then(immediate));
+      return choice;
+    },
+    "another step leads to the next call": async (job, { winner, ended }) =>
+      (await Promise.all([winner, job.step("other", () => ended.then(() => {}))]))[0],
+    "many other steps have ended before it": async (job, { winner, ended }) => {
+      const others = range(20).map((index) => job.step(`other ${index}`, () => {}));
+      return (await Promise.all([winner, ...others, job.step("last", () => ended.then(() => {}))]))[0];
+    },
+    "a wait leads to the next call": async (job, { winner }) =>
+      (await Promise.all([winner, job.waitFor("answer", { timeoutMs: 500 }).catch(() => {})]))[0],
+  })) {
+    test(`a step that has lost a race in ${place} and ended also loses in a replay if ${title}`, async (t) => {
+      const { ledger, effect } = shop();
+      let runs = 0;
+      const { job } = await durable(t, async (job) => {
+        await around(async () => {
+          const choice = await decide(job, lostRace(job, ++runs === 1));
+          await job.step(choice, effect(choice));
+        });
+        await suspend(job);
+      });
+      await job.result();
+      assert.deepEqual(ledger, ["decline"]);
+    });
+  }
+}
+
+for (const [title, run] of Object.entries({
+  "in a limiter": (job, slow) => {
+    const limit = pLimit(3);
+    return Promise.all(range(5).map((index) => limit(async () => await slow(`${index}`))));
+  },
+  "that is awaited after it has ended": async (job, slow) => {
+    const early = slow("early");
+    if (job.attempt === 1) await until(() => inspect(early).includes("done"));
+    await early;
+  },
+  "that outlasts a failed attempt": (job, slow) => {
+    const failed = gate();
+    const late = (name, ms) => job.step(name, () => failed.opened.then(() => timer(ms)));
+    const flaky = job.step("flaky", () => timer(10).then(() => (failed.open(), assert.ok(job.attempt > 1))));
+    return Promise.all([late("late", 10), late("later", 50), flaky, slow("slow")]);
+  },
+})) {
+  test(`a replay does not delay a step ${title}`, async (t) => {
+    shorten(t, "steps/failures/left-steps", "TIMER_MARGIN_MS", 10 * HANG_MS);
+    const { job, steps } = await durable(t, async (job) => {
+      await run(job, (name) => job.step(name, () => timer(5, "done")));
+      await job.step("next", () => {});
+      assert.ok(job.attempt > 1);
+    });
+    await job.result();
+    assert.doesNotMatch(Object.keys(await steps()).join(), /suspected|overtaken/);
+  });
+}
+
+test("a deploy that removes the race of a step which had ended delays only one replay", async (t) => {
+  shorten(t, "steps/failures/left-steps", "TIMER_MARGIN_MS", 1);
+  const { job } = await durable(t, async (job) => {
+    if (job.attempt === 1) {
+      const { winner, ended } = lostRace(job, true);
+      await Promise.all([winner, job.step("other", () => ended.then(() => {}))]);
+      assert.fail();
+    }
+    const quote = await job.step("quote", () => {});
+    await job.step("other", () => {});
+    await job.step("new", () => shorten(t, "steps/failures/left-steps", "TIMER_MARGIN_MS", 10 * HANG_MS));
+    await suspend(job);
+    return quote;
+  });
+  assert.equal(await job.result(), "accept");
+});
 
 test("other work between a slow step and a sleep adds no entry", async (t) => {
   const { job, steps } = await durable(t, async (job) => {

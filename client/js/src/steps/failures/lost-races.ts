@@ -11,15 +11,18 @@
  *
  * A suspicion travels with the next result that the run stores. If the job is suspended first, a likely one gets an
  * entry. Without stack traces, every suspicion would look likely, so a replay infers it from the journal instead.
+ *
+ * `left-steps.ts` covers a step whose own branch does not make the next call.
  */
 
 import { nextIteration, now, waitAtMost } from "../../common/clock";
 import type { Scope } from "../../common/scope";
-import { hasAsyncTraces, isAwaitedByJob, isLeftByJob } from "../lifecycle/awaiters";
+import { awaitersUnlessJob, hasAsyncTraces, isAwaitedByJob } from "../lifecycle/awaiters";
 import type { EndingEntries } from "../storage/endings";
 import { readControlEntry } from "../storage/control-entries";
 import { isConcluded, type Journal, kindOf, type Step } from "../storage/journal";
 import type { Run } from "../lifecycle/run";
+import { LeftSteps } from "./left-steps";
 import { SlowReplays } from "./slow-replays";
 import type { Overtaking } from "../storage/step-notes";
 import type { StepCall } from "../lifecycle/step-calls";
@@ -64,6 +67,7 @@ export class LostRaces {
   private graceEndsAt: number | undefined;
   private heldCount = 0;
   private readonly slowReplays: SlowReplays;
+  private readonly leftSteps: LeftSteps;
 
   constructor(
     private readonly run: Run,
@@ -71,6 +75,7 @@ export class LostRaces {
     private readonly entries: EndingEntries,
   ) {
     this.slowReplays = new SlowReplays(run, journal, entries);
+    this.leftSteps = new LeftSteps(run, journal);
   }
 
   /** Whether this replay has yet to show that it is on the earlier run's branch. */
@@ -78,12 +83,9 @@ export class LostRaces {
     return this.unconfirmed.size > 0;
   }
 
-  onReturn(step: Scope, isReplayed: boolean): void {
-    const { name } = step;
-    if (!isReplayed && this.returned.length < SUSPECTS_MAX) {
-      this.returned.push(step);
-      if (now() - step.startedAt >= RACE_MS_MIN && isLeftByJob()) this.likelyLosers.push(name);
-    }
+  onReturn(call: StepCall, isReplayed: boolean): void {
+    const { name } = call.scope!;
+    if (!isReplayed) this.onNewReturn(call);
     const { suspects } = this.journal.notes;
     const isInferred = isReplayed && !suspects.has(name.toWellFormed()) && !hasAsyncTraces();
     const suspicion = isInferred ? this.inferSuspicion(name) : suspects.get(name.toWellFormed());
@@ -95,6 +97,7 @@ export class LostRaces {
   onCall(name: string, caller: Scope): Suspects | undefined {
     if (this.heldCount > 0 || this.expectsCalls || this.slowReplays.isChecking) caller.changed.notify();
     for (const [step, { next }] of this.unconfirmed) if (next === name.toWellFormed()) this.unconfirmed.delete(step);
+    this.leftSteps.onCall();
     const sinceLastCall = this.returned;
     this.returned = [];
     if (this.run.order.isResuming) return undefined;
@@ -155,7 +158,7 @@ export class LostRaces {
 
   /** Before a suspension, no result may be left that could carry the suspicions. Likely ones then get an entry. */
   async storeSuspicions(): Promise<void> {
-    const step = this.likelyLosers.find((name) => this.journal.notes.isUnsent(name));
+    const step = this.likelyLosers.find((name) => this.journal.notes.isUnsent(name)) ?? this.leftSteps.unsentLoser;
     if (step !== undefined) await this.journal.storeEnding(this.entries.nameOf("suspected", step), {});
   }
 
@@ -173,11 +176,23 @@ export class LostRaces {
     run.suspend({ postponeMs: 1 });
   }
 
-  /** Holds back a step that was overtaken in an earlier run. Undefined for any other. */
-  untilOvertaken(step: Scope, callNumber: number): Promise<void> | undefined {
+  /** Holds back a step that was overtaken or left in an earlier run. Undefined for any other. */
+  untilOvertaken(call: StepCall, callNumber: number): Promise<void> | undefined {
+    const step = call.scope!;
     const ending = this.entries.earlier("overtaken", step.name)?.result;
-    if (!ending || this.journal.notes.suspects.get(step.name.toWellFormed()) === null) return undefined;
+    const isWithdrawn = this.journal.notes.suspects.get(step.name.toWellFormed()) === null;
+    if (!ending || isWithdrawn) return this.leftSteps.untilLeft(call);
     return this.hold(step, callNumber, ending);
+  }
+
+  private onNewReturn(call: StepCall): void {
+    const step = call.scope!;
+    const isSuspect = this.returned.length < SUSPECTS_MAX;
+    if (isSuspect) this.returned.push(step);
+    const awaiters = now() - step.startedAt >= RACE_MS_MIN ? awaitersUnlessJob() : undefined;
+    if (awaiters === undefined) return;
+    if (isSuspect) this.likelyLosers.push(step.name);
+    if (!this.entries.has("overtaken", step.name)) this.leftSteps.onLeft(call, awaiters);
   }
 
   private otherOvertakers(call: StepCall, next: string): string[] {

@@ -23,6 +23,22 @@ export async function awaitJobFunction(
   }
 }
 
+/** Performs a call of the job, and reports its end. Its frame separates the client from the program in traces. */
+export async function awaitStepCall(
+  perform: () => Promise<unknown>,
+  onError: (error: unknown) => void,
+  onEnd: () => void,
+): Promise<unknown> {
+  try {
+    return await perform();
+  } catch (error) {
+    onError(error);
+    throw error;
+  } finally {
+    onEnd();
+  }
+}
+
 /** Whether the job's function has led to this call without a library in between, which could be a limiter. */
 export function isCalledByJob(): boolean {
   const frames = callSites();
@@ -32,9 +48,7 @@ export function isCalledByJob(): boolean {
 
 /** Whether the job's function awaits the caller. Undefined if the runtime does not reveal it. */
 export async function isAwaitedByJob(): Promise<boolean | undefined> {
-  // A promise that the program has just got is awaited only when the pending microtasks have run.
-  await Promise.resolve();
-  await new Promise((resolve) => process.nextTick(resolve));
+  await untilAwaited();
   const names = await awaitingFunctions();
   return names.includes(isAwaitedByJob.name) ? names.includes(awaitJobFunction.name) : undefined;
 }
@@ -44,10 +58,30 @@ export function hasAsyncTraces(): boolean {
   return (areTracesReadable ??= callSites().length > 0);
 }
 
-/** For code that has continued from an `await`: whether it is certain that the job's function does not await it. */
-export function isLeftByJob(): boolean {
-  const frames = callSites();
-  return frames.length > 0 && !frames.some((frame) => frame.getFunctionName() === awaitJobFunction.name);
+/**
+ * For code of a step's call that has continued from an `await`: how many functions of the program await that call.
+ * Undefined if the job's function is among them, or if the runtime does not reveal it.
+ */
+export function awaitersUnlessJob(): number | undefined {
+  const names = callSites().map((frame) => frame.getFunctionName());
+  return names.includes(awaitJobFunction.name) ? undefined : countAfterCall(names);
+}
+
+/** For code of a step's call: how many functions await that call. 0 if the runtime does not reveal it. */
+export async function countAwaiters(): Promise<number> {
+  await untilAwaited();
+  return countAfterCall(await awaitingFunctions()) ?? 0;
+}
+
+function countAfterCall(names: (string | null)[]): number | undefined {
+  const index = names.indexOf(awaitStepCall.name);
+  return index < 0 ? undefined : names.length - index - 1;
+}
+
+/** A promise that the program has just got is awaited only when the pending microtasks have run. */
+async function untilAwaited(): Promise<void> {
+  await Promise.resolve();
+  await new Promise((resolve) => process.nextTick(resolve));
 }
 
 /** Like `isAwaitedByJob` for a pending promise, given by its `resolve` function. It stays pending. */

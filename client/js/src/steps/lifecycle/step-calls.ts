@@ -8,7 +8,7 @@
 
 import { nextIteration } from "../../common/clock";
 import type { Scope } from "../../common/scope";
-import { isPromiseAwaitedByJob } from "./awaiters";
+import { awaitStepCall, isPromiseAwaitedByJob } from "./awaiters";
 import { reportIfUnawaited } from "./unawaited";
 
 /** Ends a leftover loop that catches every error and calls its step again. */
@@ -101,17 +101,11 @@ export class StepCalls {
       call.isObserved = true;
       this.releaseParked();
     });
-    const performAndLeave = async () => {
-      try {
-        return await perform(call);
-      } catch (error) {
-        onError(call.promise, error);
-        throw error;
-      } finally {
-        this.pending.delete(call);
-      }
-    };
-    performAndLeave().then(call.resolve, call.reject);
+    awaitStepCall(
+      () => perform(call),
+      (error) => onError(call.promise, error),
+      () => this.pending.delete(call),
+    ).then(call.resolve, call.reject);
     return call.promise;
   }
 

@@ -19,6 +19,14 @@ export interface Overtaking {
   run_ms: number;
 }
 
+/** A step has returned while the job's function did not await it. */
+export interface LeftStep {
+  /** How many functions still awaited it. */
+  awaiters: number;
+  step_ms: number;
+  run_ms: number;
+}
+
 /**
  * Why a step may not belong to the step below which it is stored. `inherited`: only its async context says so.
  * `detached`: it has also outlasted that step's function, or run beside its other calls.
@@ -31,21 +39,26 @@ interface Notes {
   undefined?: true;
   /** By the name of the step. Null withdraws an earlier suspicion. */
   suspects?: [string, Overtaking | null][];
+  /** Like `suspects`. */
+  left?: [string, LeftStep | null][];
 }
 
 export class StepNotes {
   /** Those of earlier runs. */
   readonly suspects = new Map<string, Overtaking | null>();
+  readonly left = new Map<string, LeftStep | null>();
   private readonly unsent = new Map<string, Overtaking | null>();
+  private readonly unsentLeft = new Map<string, LeftStep | null>();
   /** The last call beside each running suspect. */
   private readonly lastCalls = new Map<string, Overtaking>();
   private bytesLeft = SUSPECTS_BYTES_MAX;
 
   onLoaded({ notes }: Schemas["Step"]): void {
-    const { suspects } = (notes ?? {}) as Notes;
-    if (!suspects) return;
+    const { suspects, left } = (notes ?? {}) as Notes;
+    if (!suspects && !left) return;
     this.bytesLeft -= Buffer.byteLength(JSON.stringify(notes));
-    for (const [step, overtaking] of suspects) this.suspects.set(step, overtaking);
+    for (const [step, overtaking] of suspects ?? []) this.suspects.set(step, overtaking);
+    for (const [step, note] of left ?? []) this.left.set(step, note);
   }
 
   addSuspect(step: string, overtaking: Overtaking | null): void {
@@ -54,6 +67,19 @@ export class StepNotes {
 
   isUnsent(step: string): boolean {
     return this.unsent.has(step.toWellFormed());
+  }
+
+  /** Such notes leave half of the space to the suspects. */
+  addLeft(step: string, note: LeftStep | null): void {
+    if (this.bytesLeft > SUSPECTS_BYTES_MAX / 2 || note === null) this.unsentLeft.set(step.toWellFormed(), note);
+  }
+
+  forgetLeft(step: string): void {
+    this.unsentLeft.delete(step.toWellFormed());
+  }
+
+  isLeftUnsent(step: string): boolean {
+    return this.unsentLeft.has(step.toWellFormed());
   }
 
   /** Of the many calls that may begin beside a step, it stores the first at once, and the last with that step. */
@@ -68,18 +94,27 @@ export class StepNotes {
     if (lastCall) this.addSuspect(step, lastCall);
     const notes: Notes = result === undefined ? { undefined: true } : {};
     if (doubt && roomBytes > DOUBT_BYTES_MAX) notes.context = doubt;
-    if (this.unsent.size > 0) {
-      const json = JSON.stringify({ ...notes, suspects: [...this.unsent] });
+    if (this.unsent.size + this.unsentLeft.size > 0) {
+      const json = JSON.stringify({ ...notes, suspects: listOf(this.unsent), left: listOf(this.unsentLeft) });
       const bytes = Buffer.byteLength(json);
-      if (bytes > this.bytesLeft) this.unsent.clear();
+      if (bytes > this.bytesLeft) this.clearUnsent();
       else if (bytes < roomBytes) {
         this.bytesLeft -= bytes;
-        this.unsent.clear();
+        this.clearUnsent();
         return `,"notes":${json}`;
       }
     }
     return notes.undefined || notes.context ? `,"notes":${JSON.stringify(notes)}` : "";
   }
+
+  private clearUnsent(): void {
+    this.unsent.clear();
+    this.unsentLeft.clear();
+  }
+}
+
+function listOf<Note>(notes: Map<string, Note>): [string, Note][] | undefined {
+  return notes.size > 0 ? [...notes] : undefined;
 }
 
 export function doubtIn({ notes }: Schemas["Step"]): Doubt | undefined {
