@@ -469,7 +469,7 @@ function lostRace(job, isFirst) {
   const quote = job.step("quote", () => (begun.open(), decided.opened));
   const late = (isFirst ? begun.opened : Promise.resolve()).then(() => timer(20, "decline"));
   const winner = Promise.race([quote, late]);
-  const ended = late.then(() => (decided.open("accept"), until(() => inspect(quote).includes("accept"))));
+  const ended = late.then(() => (decided.open("accept"), until(() => inspect(quote, { depth: 0 }).includes("accept"))));
   return { winner, ended };
 }
 
@@ -513,9 +513,26 @@ for (const [title, run] of Object.entries({
   },
   "that is awaited after it has ended": async (job, slow) => {
     const early = slow("early");
-    if (job.attempt === 1) await until(() => inspect(early).includes("done"));
+    if (job.attempt === 1) await until(() => inspect(early, { depth: 0 }).includes("done"));
     await early;
   },
+  "in a background function that does other work first": async (job, slow) => {
+    const [begun, ended, overtaken] = [gate(), gate(), gate()];
+    const background = (async () => {
+      await (job.attempt === 1 ? begun.opened : overtaken.opened);
+      await slow("background");
+      ended.open();
+    })();
+    await job.step("main", () => (begun.open(), ended.opened));
+    overtaken.open();
+    await background;
+  },
+  "that only the functions of other steps await": (job, slow) => {
+    const token = slow("token");
+    return Promise.all(range(2).map((index) => job.step(`use ${index}`, async () => await token)));
+  },
+  "in a limiter beside a sleep": (job, slow) =>
+    Promise.all([job.sleep("nap", 1_200), pLimit(1)(async () => await slow("limited"))]),
   "that outlasts a failed attempt": (job, slow) => {
     const failed = gate();
     const late = (name, ms) => job.step(name, () => failed.opened.then(() => timer(ms)));

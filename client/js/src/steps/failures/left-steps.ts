@@ -2,13 +2,13 @@
  * Keeps a step from winning a race in a replay, if it had lost that race and ended before its branch made a call.
  *
  * No call marks such a loss, because the next one may belong to another branch, or follow from another step. But a
- * decided race ends the chain of functions that await the step. So a note records the length of that chain at the
- * step's return. While it is longer in a replay, the race is still open, and the step waits.
+ * decided race cuts the chain of functions that await the step. So if that chain is shorter at the step's return than
+ * soon after its start, a note records its length. While it is longer in a replay, the race is still open, and the
+ * step waits. A chain that was short from the start, as in a limiter or a background function, shows no race.
  */
 
-import { now, sleep } from "../../common/clock";
-import type { Scope } from "../../common/scope";
-import { countAwaiters } from "../lifecycle/awaiters";
+import { after, now, sleep } from "../../common/clock";
+import { countAwaiters, countPromiseAwaiters, hasAsyncTraces } from "../lifecycle/awaiters";
 import type { Run } from "../lifecycle/run";
 import type { StepCall } from "../lifecycle/step-calls";
 import { isConcluded, type Journal } from "../storage/journal";
@@ -17,8 +17,12 @@ import type { LeftStep } from "../storage/step-notes";
 /** A replay waits this much longer than the earlier run had lasted. After that, the step is in no race. */
 export const TIMER_MARGIN_MS = 1_000;
 const POLL_MS = 5;
+/** The chain of a new step is first measured this late, so that a quick step does not pay for the trace. */
+const FIRST_COUNT_MS = 2;
 
 export class LeftSteps {
+  /** For each new step, how many functions awaited it soon after its start. */
+  private readonly firstCounts = new WeakMap<StepCall, number>();
   /** The last step that has got a note, and how many outcomes had returned by then. */
   private latest: { name: string; returnedCount: number } | undefined;
   /** The steps whose notes are worth an entry if no result carries them. */
@@ -36,7 +40,7 @@ export class LeftSteps {
   /** For a step of this run that returns while the job's function does not await it. */
   onLeft(call: StepCall, awaiters: number): void {
     const { run } = this;
-    if (!call.isObserved || run.hasHandlerEnded) return;
+    if (awaiters >= (this.firstCounts.get(call) ?? 0) || run.hasHandlerEnded) return;
     const { name, startedAt } = call.scope!;
     const durations = { step_ms: Math.ceil(now() - startedAt), run_ms: Math.ceil(run.elapsedMs) };
     this.journal.notes.addLeft(name, { awaiters, ...durations });
@@ -44,7 +48,7 @@ export class LeftSteps {
     this.latest = { name, returnedCount: run.order.returnedCount };
   }
 
-  /** A step whose outcome leads to a call has not lost. It only seemed left, as all steps inside a limiter do. */
+  /** A step whose outcome leads to a call has not lost. A second listener may have cut its chain. */
   onCall(): void {
     const { order } = this.run;
     if (!order.isResuming || order.returnedCount !== this.latest?.returnedCount) return;
@@ -53,17 +57,28 @@ export class LeftSteps {
     this.likelyLosers = [];
   }
 
-  /** Holds back a step that an earlier run had left. Undefined for any other. */
-  untilLeft(call: StepCall): Promise<void> | undefined {
-    const left = this.journal.notes.left.get(call.scope!.name.toWellFormed());
-    return left ? this.hold(call, call.scope!, left) : undefined;
+  /** For a step that is about to run or be replayed. Holds it back if an earlier run had left it, else undefined. */
+  onBegin(call: StepCall): Promise<void> | undefined {
+    const { name } = call.scope!;
+    const stored = this.journal.earlierStep(name);
+    if (stored && isConcluded(stored)) {
+      const left = this.journal.notes.left.get(name.toWellFormed());
+      return left ? this.hold(call, stored.position, left) : undefined;
+    }
+    if (hasAsyncTraces()) after(FIRST_COUNT_MS, () => this.countFirst(call));
+    return undefined;
   }
 
-  private async hold(call: StepCall, step: Scope, { awaiters, step_ms, run_ms }: LeftStep): Promise<void> {
+  private countFirst(call: StepCall): void {
+    if (!this.run.stepCalls.pending.has(call)) return;
+    if (call.isObserved) void countPromiseAwaiters(call.resolve).then((count) => this.firstCounts.set(call, count));
+    else call.onObserved = () => this.countFirst(call);
+  }
+
+  private async hold(call: StepCall, position: number, { awaiters, step_ms, run_ms }: LeftStep): Promise<void> {
     const { run, journal } = this;
-    const stored = journal.earlierStep(step.name);
-    if (!stored || !isConcluded(stored)) return;
-    const release = run.order.holdFrom(stored.position);
+    const step = call.scope!;
+    const release = run.order.holdFrom(position);
     // The timer may have begun with the step, or with the run.
     const endsAt = now() + Math.max(step_ms, run_ms - run.elapsedMs + TIMER_MARGIN_MS);
     const isNeedless = () => Boolean(step.phaseOutcome ?? run.owner.interruption);

@@ -181,7 +181,7 @@ export class LostRaces {
     const step = call.scope!;
     const ending = this.entries.earlier("overtaken", step.name)?.result;
     const isWithdrawn = this.journal.notes.suspects.get(step.name.toWellFormed()) === null;
-    if (!ending || isWithdrawn) return this.leftSteps.untilLeft(call);
+    if (!ending || isWithdrawn) return this.leftSteps.onBegin(call);
     return this.hold(step, callNumber, ending);
   }
 

@@ -24,11 +24,11 @@ export async function awaitJobFunction(
 }
 
 /** Performs a call of the job, and reports its end. Its frame separates the client from the program in traces. */
-export async function awaitStepCall(
-  perform: () => Promise<unknown>,
+export async function awaitStepCall<Result>(
+  perform: () => Promise<Result>,
   onError: (error: unknown) => void,
   onEnd: () => void,
-): Promise<unknown> {
+): Promise<Result> {
   try {
     return await perform();
   } catch (error) {
@@ -86,12 +86,23 @@ async function untilAwaited(): Promise<void> {
 
 /** Like `isAwaitedByJob` for a pending promise, given by its `resolve` function. It stays pending. */
 export function isPromiseAwaitedByJob(resolve: (value: never) => void): Promise<boolean | undefined> {
+  return probePromise(resolve, isAwaitedByJob);
+}
+
+/** Like `countAwaiters` for a pending promise, given by its `resolve` function. It stays pending. */
+export function countPromiseAwaiters(resolve: (value: never) => void): Promise<number> {
+  return probePromise(resolve, countAwaiters);
+}
+
+/** Runs `inspect` in a call that never ends, and that the awaiters of the promise seem to await. */
+function probePromise<Finding>(resolve: (value: never) => void, inspect: () => Promise<Finding>): Promise<Finding> {
   return new Promise((report) => {
     const probe = async (): Promise<never> => {
-      report(await isAwaitedByJob());
+      report(await inspect());
       return await new Promise<never>(() => {});
     };
-    void probe().then(resolve);
+    const ignore = () => {};
+    void awaitStepCall(probe, ignore, ignore).then(resolve);
   });
 }
 

@@ -53,6 +53,8 @@ export class StepCall {
   /** Undefined if the call was not admitted. */
   scope: Scope | undefined;
   isObserved = false;
+  /** Called when `isObserved` becomes true. */
+  onObserved: (() => void) | undefined;
   /** Whether the job's function has made this call itself. It is known only for a step that may back off. */
   isDirect = false;
   /** The last result of `checkIfHeld`. */
@@ -99,6 +101,7 @@ export class StepCalls {
     this.pending.add(call);
     call.promise.onceObserved(() => {
       call.isObserved = true;
+      call.onObserved?.();
       this.releaseParked();
     });
     awaitStepCall(

@@ -19,7 +19,7 @@ export interface Overtaking {
   run_ms: number;
 }
 
-/** A step has returned while the job's function did not await it. */
+/** A step has returned after the job's function had stopped awaiting it. */
 export interface LeftStep {
   /** How many functions still awaited it. */
   awaiters: number;
