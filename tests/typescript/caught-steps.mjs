@@ -487,6 +487,10 @@ for (const [place, around] of Object.entries({ "the job": (work) => work(), "a l
       const others = range(20).map((index) => job.step(`other ${index}`, () => {}));
       return (await Promise.all([winner, ...others, job.step("last", () => ended.then(() => {}))]))[0];
     },
+    "another step has failed before it": async (job, { winner, ended }) => {
+      const others = [job.step("failing", () => assert.fail()), job.step("other", () => ended.then(() => {}))];
+      return (await Promise.allSettled([winner, ...others]))[0].value;
+    },
     "a wait leads to the next call": async (job, { winner }) =>
       (await Promise.all([winner, job.waitFor("answer", { timeoutMs: 500 }).catch(() => {})]))[0],
   })) {
@@ -538,6 +542,15 @@ for (const [title, run] of Object.entries({
     const late = (name, ms) => job.step(name, () => failed.opened.then(() => timer(ms)));
     const flaky = job.step("flaky", () => timer(10).then(() => (failed.open(), assert.ok(job.attempt > 1))));
     return Promise.all([late("late", 10), late("later", 50), flaky, slow("slow")]);
+  },
+  "that ends while the error of another step passes a `finally`": (job) => {
+    const failed = gate();
+    const late = (name, before) => job.step(name, () => before.opened.then(() => timer(10)));
+    const flaky = job.step("flaky", () => timer(20).then(() => (failed.open(), assert.ok(job.attempt > 1))));
+    const [returned, carried] = [gate(), gate()];
+    const branch = async (name, before, after) => (await late(name, before), after.open());
+    const branches = [branch("late", failed, returned), branch("later", returned, carried)];
+    return Promise.all([flaky, ...branches]).finally(() => carried.opened);
   },
 })) {
   test(`a replay does not delay a step ${title}`, async (t) => {

@@ -61,6 +61,11 @@ export class CaughtFailures {
     this.missedHandlers = new MissedHandlers(run, journal, entries, misfits);
   }
 
+  /** Whether a step has thrown an error that may still end the job's function. */
+  get hasUnstored(): boolean {
+    return this.unstored.size > 0;
+  }
+
   onOutcome(name: string): void {
     this.lastOutcome = name;
     this.stored.onOutcome(name);

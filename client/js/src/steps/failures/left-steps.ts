@@ -27,6 +27,8 @@ export class LeftSteps {
   private latest: { name: string; returnedCount: number } | undefined;
   /** The steps whose notes are worth an entry if no result carries them. */
   private likelyLosers: string[] = [];
+  /** The notes that wait for the job's next call, which shows that it has survived the error of another step. */
+  private readonly deferred = new Map<string, LeftStep>();
 
   constructor(
     private readonly run: Run,
@@ -42,15 +44,19 @@ export class LeftSteps {
     const { run } = this;
     if (awaiters >= (this.firstCounts.get(call) ?? 0) || run.hasHandlerEnded) return;
     const { name, startedAt } = call.scope!;
-    const durations = { step_ms: Math.ceil(now() - startedAt), run_ms: Math.ceil(run.elapsedMs) };
-    this.journal.notes.addLeft(name, { awaiters, ...durations });
+    const note = { awaiters, step_ms: Math.ceil(now() - startedAt), run_ms: Math.ceil(run.elapsedMs) };
+    // An error also cuts the chain, as in `Promise.all`. If it ends the attempt, the retry must not wait for it.
+    if (run.storedFailures?.hasUnstored) this.deferred.set(name, note);
+    else this.journal.notes.addLeft(name, note);
     this.likelyLosers.push(name);
     this.latest = { name, returnedCount: run.order.returnedCount };
   }
 
-  /** A step whose outcome leads to a call has not lost. A second listener may have cut its chain. */
   onCall(): void {
     const { order } = this.run;
+    for (const [name, note] of this.deferred) this.journal.notes.addLeft(name, note);
+    this.deferred.clear();
+    // A step whose outcome leads to a call has not lost. A second listener may have cut its chain.
     if (!order.isResuming || order.returnedCount !== this.latest?.returnedCount) return;
     this.journal.notes.forgetLeft(this.latest.name);
     this.latest = undefined;

@@ -38,6 +38,7 @@ const TIME_LIMIT_MARGIN_MS = 1_000;
 
 /** What a run needs to know of its stored failures when its function has ended. */
 interface StoredFailures {
+  readonly hasUnstored: boolean;
   finalDivergence(): Error | undefined;
   replacementFor(error: unknown): Error | undefined;
 }
