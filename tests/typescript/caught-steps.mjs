@@ -7,7 +7,7 @@ import { inspect } from "node:util";
 import pLimit from "p-limit";
 import { Reject, Retry, SimpulError } from "simpul";
 
-import { durable, gate, HANG_MS, range, shorten, until } from "./helpers.mjs";
+import { durable, gate, HANG_MS, internals, range, shorten, until } from "./helpers.mjs";
 
 class ApiError extends Error {}
 class Declined extends ApiError {
@@ -565,22 +565,26 @@ for (const [title, run] of Object.entries({
   });
 }
 
-test("a deploy that removes the race of a step which had ended delays only one replay", async (t) => {
-  shorten(t, "steps/failures/left-steps", "TIMER_MARGIN_MS", 1);
-  const { job } = await durable(t, async (job) => {
-    if (job.attempt === 1) {
-      const { winner, ended } = lostRace(job, true);
-      await Promise.all([winner, job.step("other", () => ended.then(() => {}))]);
-      assert.fail();
-    }
-    const quote = await job.step("quote", () => {});
-    await job.step("other", () => {});
-    await job.step("new", () => shorten(t, "steps/failures/left-steps", "TIMER_MARGIN_MS", 10 * HANG_MS));
-    await suspend(job);
-    return quote;
+for (const [title, goOn] of Object.entries({ "a step": (job) => job.step("new", () => {}), "a sleep": () => {} })) {
+  test(`a deploy that removes the race of a step which had ended delays only one replay before ${title}`, async (t) => {
+    shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
+    shorten(t, "steps/failures/left-steps", "TIMER_MARGIN_MS", 1);
+    const { job } = await durable(t, async (job) => {
+      if (job.attempt === 1) {
+        const { winner, ended } = lostRace(job, true);
+        await Promise.all([winner, job.step("other", () => ended.then(() => {}))]);
+        assert.fail();
+      }
+      const quote = await job.step("quote", () => {});
+      await job.step("other", () => {});
+      internals("steps/failures/left-steps").TIMER_MARGIN_MS = 10 * HANG_MS;
+      await goOn(job);
+      await suspend(job);
+      return quote;
+    });
+    assert.equal(await job.result(), "accept");
   });
-  assert.equal(await job.result(), "accept");
-});
+}
 
 test("other work between a slow step and a sleep adds no entry", async (t) => {
   const { job, steps } = await durable(t, async (job) => {

@@ -92,6 +92,7 @@ export class LeftSteps {
     while (!isNeedless() && ((await countAwaiters()) > awaiters || !call.isObserved)) {
       if (isLate) {
         journal.notes.addLeft(step.name, null);
+        this.likelyLosers.push(step.name);
         break;
       }
       // Timers that are due by now fire before the last check.
