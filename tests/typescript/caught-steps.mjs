@@ -609,7 +609,8 @@ for (const [title, start] of Object.entries({
     });
     await job.result();
     const count = traces.mock.calls.filter((call) => call.arguments[1] === "stackTraceLimit").length;
-    assert.ok(count < 2 * 200, `${count} stack traces`);
+    // Each slow step takes a trace at its start and one at its end.
+    assert.ok(count < 3 * 200, `${count} stack traces`);
   });
 }
 
