@@ -10,6 +10,8 @@ import pytest
 
 from simpul_server.cli.common import Failure
 from simpul_server.cli.node_requests import Node, from_each
+from simpul_server.decisions.leader import leader_requests
+from simpul_server.decisions.node import removal
 from tests.harness.in_process.loop_node import shared_loop_node
 from tests.harness.network.certificates import make_certificates, settings_of, trusting
 from tests.harness.network.scripted_server import Request, ScriptedServer, json_response
@@ -33,6 +35,13 @@ def proxy() -> Iterator[Node]:
 @pytest.mark.parametrize("status", [200, 203])
 def test_read_follows_a_redirect_and_accepts_any_success(proxy: Node, status: int) -> None:
     assert proxy.get(f"/301//{status}/locks?prefix=a%2Fb", DEADLINE_S) == "locks?prefix=a%2Fb"
+
+
+def test_change_of_members_waits_longer_than_a_node_tries_to_reach_a_leader(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(Node, "_request", lambda _node, _path, _body, timeout_s: timeout_s)
+    last_attempt_s = leader_requests.RETRY_S + removal.DEADLINE_S + leader_requests.DEADLINE_S
+    longest_s = removal.DEADLINE_S + leader_requests.NEXT_LEADER_S + last_attempt_s
+    assert Node("http://n1").change("/cluster/move-node") > longest_s
 
 
 def test_redirect_to_another_protocol_is_not_followed(proxy: Node) -> None:
