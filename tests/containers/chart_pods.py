@@ -213,7 +213,8 @@ class TestGroup:
         """Comes last, because it removes the chart's Redis."""
         make_primary(shop, SERVERS[1])
         shop.run(shop.in_worker("sp.topic('shop/moved').publish(4711)"))
-        shop.run(f"kubectl create secret generic own --from-literal=REDIS_URL={shop.start_redis('own')}")
+        same_version = shop.run(f"kubectl get pod {SERVERS[0]} -o 'jsonpath={{.spec.containers[0].image}}'")
+        shop.run(f"kubectl create secret generic own --from-literal=REDIS_URL={shop.start_redis('own', same_version)}")
         shop.follow("--replicas=0")
         shop.follow("--rdb")
         shop.run("kubectl exec -i own -- sh -c 'cat > /data/dump.rdb' < dump.rdb")

@@ -126,12 +126,13 @@ class Namespace(Checkout):
     def ledger(self, event: str, **options: Any) -> AbstractContextManager[None]:
         return ledger(self, "kubectl exec deployment/shop-worker --", event, **options)
 
-    def start_redis(self, name: str) -> str:
+    def start_redis(self, name: str, image: str = "redis:7") -> str:
         """Starts a pod and a Service that stand in for a managed Redis, and returns the URL. It has RISKS."""
         password = self._redis_password
         container = {
             "name": "redis",
-            "image": "redis:7",
+            "image": image,
+            "command": ["redis-server"],
             "args": ["--dir", "/data", "--maxmemory", "256mb", "--requirepass", password, "--masterauth", password],
             "env": [{"name": "REDISCLI_AUTH", "value": password}],
             "ports": [{"containerPort": 6379}],
