@@ -565,18 +565,25 @@ for (const [title, run] of Object.entries({
   });
 }
 
-for (const [title, goOn] of Object.entries({ "a step": (job) => job.step("new", () => {}), "a sleep": () => {} })) {
+const untilEnded = (job, ended) => job.step("other", () => ended.then(() => {}));
+
+for (const [title, other, goOn] of [
+  ["a step", untilEnded, (job) => job.step("new", () => {})],
+  ["a sleep", untilEnded, () => {}],
+  ["a sleep, if an entry has the note", (job) => job.sleep("other", 500), () => {}],
+]) {
   test(`a deploy that removes the race of a step which had ended delays only one replay before ${title}`, async (t) => {
     shorten(t, "steps/lifecycle/run", "BRIEF_WAIT_MS", 1);
     shorten(t, "steps/failures/left-steps", "TIMER_MARGIN_MS", 1);
+    let runs = 0;
     const { job } = await durable(t, async (job) => {
-      if (job.attempt === 1) {
+      if (++runs === 1) {
         const { winner, ended } = lostRace(job, true);
-        await Promise.all([winner, job.step("other", () => ended.then(() => {}))]);
+        await Promise.all([winner, other(job, ended)]);
         assert.fail();
       }
       const quote = await job.step("quote", () => {});
-      await job.step("other", () => {});
+      await other(job, Promise.resolve());
       internals("steps/failures/left-steps").TIMER_MARGIN_MS = 10 * HANG_MS;
       await goOn(job);
       await suspend(job);

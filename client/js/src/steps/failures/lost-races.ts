@@ -159,7 +159,9 @@ export class LostRaces {
   /** Before a suspension, no result may be left that could carry the suspicions. Likely ones then get an entry. */
   async storeSuspicions(): Promise<void> {
     const step = this.likelyLosers.find((name) => this.journal.notes.isUnsent(name)) ?? this.leftSteps.unsentLoser;
-    if (step !== undefined) await this.journal.storeEnding(this.entries.nameOf("suspected", step), {});
+    if (step === undefined) return;
+    const number = this.entries.count("suspected", step) + 1;
+    await this.journal.storeEnding(this.entries.nameOf("suspected", step, number), {});
   }
 
   /** For a call without a stored outcome, or a function that has returned. Requeues the job if it has left its branch. */
