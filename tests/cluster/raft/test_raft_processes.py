@@ -28,7 +28,7 @@ from tests.harness.nodes.raft_cluster import (
     state,
     wait_for_value,
 )
-from tests.harness.support import NodeProcess, cluster, redis_server
+from tests.harness.support import NodeProcess, cluster, redis_server, wait_until
 from tests.server.raft.disk.slow_disk_node import HANGS_WHILE
 
 
@@ -198,7 +198,7 @@ def test_a_leader_whose_disk_fails_exits_and_another_takes_over(nodes: list[Node
     # The kernel refuses every write that makes a file larger, as a full disk does.
     resource.prlimit(old.process.pid, resource.RLIMIT_FSIZE, (4096, 4096))
     rest = others(nodes, old)
-    assert decide(rest[0], 2345).status == 200
+    wait_until(lambda: decide(rest[0], 2345).status == 200, "a decision of the new leader")
     assert ended(old) == 1
     last_line = old.log.read_text().splitlines()[-1]
     assert "can no longer participate" in last_line
