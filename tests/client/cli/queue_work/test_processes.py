@@ -157,7 +157,7 @@ async def wait_and_interrupt(*arguments):
 crew._until_set_or_done = wait_and_interrupt
 """
 TWO_CTRL_C_IN_A_BLOCKED_LOOP = """
-import asyncio, time
+import asyncio, threading
 from simpul.worker import crew
 wait = crew._until_set_or_done
 async def wait_and_block(*arguments):
@@ -166,7 +166,7 @@ async def wait_and_block(*arguments):
 def interrupt_and_block():
     signal.raise_signal(signal.SIGINT)
     signal.raise_signal(signal.SIGINT)
-    time.sleep(600)
+    threading.Event().wait()
 crew._until_set_or_done = wait_and_block
 """
 

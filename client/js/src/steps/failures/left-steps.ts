@@ -56,14 +56,14 @@ export class LeftSteps {
     const { order } = this.run;
     for (const [name, note] of this.deferred) this.journal.notes.addLeft(name, note);
     this.deferred.clear();
-    // A step whose outcome leads to a call has not lost. A second listener may have cut its chain.
+    // A step whose outcome leads to a call has not lost, even if a second listener has cut its chain.
     if (!order.isResuming || order.returnedCount !== this.latest?.returnedCount) return;
     this.journal.notes.forgetLeft(this.latest.name);
     this.latest = undefined;
     this.likelyLosers = [];
   }
 
-  /** For a step that is about to run or be replayed. Holds it back if an earlier run had left it, else undefined. */
+  /** Measures the chain of a new step. Returns a promise only for a stored step that has a note and must wait. */
   onBegin(call: StepCall): Promise<void> | undefined {
     const { name } = call.scope!;
     const stored = this.journal.earlierStep(name);

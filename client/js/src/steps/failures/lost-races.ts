@@ -178,8 +178,8 @@ export class LostRaces {
     run.suspend({ postponeMs: 1 });
   }
 
-  /** Holds back a step that was overtaken or left in an earlier run. Undefined for any other. */
-  untilOvertaken(call: StepCall, callNumber: number): Promise<void> | undefined {
+  /** Before a step runs or is replayed. Returns a promise only if the step must wait, to lose its race again. */
+  onBegin(call: StepCall, callNumber: number): Promise<void> | undefined {
     const step = call.scope!;
     const ending = this.entries.earlier("overtaken", step.name)?.result;
     const isWithdrawn = this.journal.notes.suspects.get(step.name.toWellFormed()) === null;
