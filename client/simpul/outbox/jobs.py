@@ -1,24 +1,97 @@
-"""The jobs that an outbox returns. One that the cluster does not know may still have a row, and run later."""
+"""The jobs that an outbox returns. One that the cluster does not know may still have a row, and run later.
+
+If another task has a job's chosen id, the job gets a new one when its row is published. Unless this client has
+published the row, each method first asks the cluster for the id, so that it does not act on the other task's job.
+"""
 
 from __future__ import annotations
 
-from typing import Any
+from collections.abc import AsyncIterator, Iterator
+from contextlib import suppress
+from typing import Any, NamedTuple
 
 from simpul.aio import AsyncJob
 from simpul.blocking import Job
+from simpul.common.seconds import Seconds
+from simpul.errors import ScopeMissing
 from simpul.outbox.lookup import Queue
+from simpul.outbox.signal_sender import Target, target_with_task
+from simpul.tasks.jobs import JobStatus
+from simpul.tasks.stream import StreamItem
+from simpul.transport.call import Flow
+
+
+class IdChoice(NamedTuple):
+    task: str
+    id: str
 
 
 class OutboxJob(Job[Any]):
+    _choice: IdChoice | None = None
+    """Set while the job's id is uncertain."""
+
+    def result(self, wait: Seconds | None = None) -> Any:
+        self._follow_row()
+        return super().result(wait)
+
+    def stream(self, *, after: str | None = None) -> Iterator[StreamItem]:
+        self._follow_row()
+        yield from super().stream(after=after)
+
+    def status(self) -> JobStatus:
+        self._follow_row()
+        return super().status()
+
     def cancel(self) -> bool:
         """Raises MessageUnknown until the job is published."""
+        self._follow_row()
         return self._topic.cancel(self.id)
+
+    def _signal(self, name: str, data: Any, *, numbered: bool) -> bool:
+        self._follow_row()
+        return super()._signal(name, data, numbered=numbered)
+
+    def _follow_row(self) -> None:
+        if choice := self._choice:
+            self._topic._client._run(_update_id(self, choice))
 
 
 class AsyncOutboxJob(AsyncJob[Any]):
+    _choice: IdChoice | None = None
+    """Set while the job's id is uncertain."""
+
+    async def result(self, wait: Seconds | None = None) -> Any:
+        await self._follow_row()
+        return await super().result(wait)
+
+    async def stream(self, *, after: str | None = None) -> AsyncIterator[StreamItem]:
+        await self._follow_row()
+        async for item in super().stream(after=after):
+            yield item
+
+    async def status(self) -> JobStatus:
+        await self._follow_row()
+        return await super().status()
+
     async def cancel(self) -> bool:
         """Raises MessageUnknown until the job is published."""
+        await self._follow_row()
         return await self._topic.cancel(self.id)
+
+    async def _signal(self, name: str, data: Any, *, numbered: bool) -> bool:
+        await self._follow_row()
+        return await super()._signal(name, data, numbered=numbered)
+
+    async def _follow_row(self) -> None:
+        if choice := self._choice:
+            await self._topic._client._run(_update_id(self, choice))
+
+
+def _update_id(job: OutboxJob | AsyncOutboxJob, choice: IdChoice) -> Flow[None]:
+    with suppress(ScopeMissing):  # a key that may only publish can still send signals
+        target = yield from target_with_task(Target(job.topic, job._topic.subscription, choice.id), choice.task)
+        if job._choice:  # this client may have published the row in the meantime
+            job.id = target.job_id
 
 
 def queue_of(job: Job[Any] | AsyncJob[Any]) -> Queue:

@@ -68,12 +68,13 @@ def follow_renames(target: Target, signals: Signals) -> Flow[dict[Target, Signal
     targets: dict[Target, Signals] = {}
     for row, signal in signals.items():
         if signal.job_task and signal.job_task not in target_of:
-            target_of[signal.job_task] = yield from _target_with_task(target, signal.job_task)
+            target_of[signal.job_task] = yield from target_with_task(target, signal.job_task)
         targets.setdefault(target_of[signal.job_task], {})[row] = signal
     return targets
 
 
-def _target_with_task(target: Target, task: str) -> Flow[Target]:
+def target_with_task(target: Target, task: str) -> Flow[Target]:
+    """Where the job of `task` is under a chosen id, or will be because another task has that id."""
     renamed = target._replace(job_id=id_with_task(task, target.job_id))
     with suppress(*JOB_UNKNOWN):
         owner, _ = comparable_call((yield from find(target)).message.data)

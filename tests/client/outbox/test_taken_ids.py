@@ -1,12 +1,18 @@
 """A row whose id belongs to another job: that of another task runs under a new id, and a repeat adds no job."""
 
+import inspect
+from collections.abc import Iterator
+from functools import partial
 from typing import Any
 from unittest import mock
 
 import pytest
-from simpul import Simpul, current_job
+import sqlalchemy
+from anyio.from_thread import start_blocking_portal
+from simpul import AsyncSimpul, MessageUnknown, Simpul, current_job
 from simpul.outbox import relay
 from simpul.outbox.rows import NAME_BYTES_MAX
+from simpul.sqlalchemy import Outbox
 
 from tests.client.outbox.orms import AsyncSqlAlchemy, Orm, SqlAlchemy
 from tests.harness.support import DEADLINE_S, wait_until
@@ -67,6 +73,57 @@ def test_row_and_returned_job_get_the_new_id_beside_a_plain_message(sp: Simpul, 
         job = orm.outbox.enqueue(orm.session, note.options(id=taken).call("invoice"))
     assert (orm.ids(), job.status().args) == ([job.id], ["invoice"])
     assert job.id.startswith("note:")
+
+
+@pytest.fixture(params=[Simpul, AsyncSimpul])
+def left_to_a_relay(request, urls: list[str], orm: Any, note: Any, ship: Any) -> Iterator[tuple[Any, Any]]:
+    """A returned job under the id of `ship`, whose commit has not published it, and a function to call its methods."""
+
+    async def call(method: str, *arguments: Any) -> Any:
+        outcome = getattr(job, method)(*arguments)
+        if method == "stream":
+            return [item async for item in outcome] if inspect.isasyncgen(outcome) else list(outcome)
+        return await outcome if inspect.isawaitable(outcome) else outcome
+
+    ship.options(id=ID, delay=3600).enqueue()
+    client = request.param(urls, timeout=DEADLINE_S)
+    with (
+        start_blocking_portal() as portal,
+        portal.wrap_async_context_manager(client) if request.param is AsyncSimpul else client,
+    ):
+        outbox = Outbox(client, orm.engine, sqlalchemy.MetaData())
+        with orm.fatal_transaction():
+            job = outbox.enqueue(orm.session, note.options(id=ID).call("invoice"))
+        yield job, partial(portal.call, call)
+
+
+@once
+@pytest.mark.parametrize(
+    "call", [("status",), ("result", 0), ("stream",), ("cancel",), ("signal", "paid"), ("send", "paid")], ids=str
+)
+def test_returned_job_follows_a_row_that_the_relay_of_another_client_has_published(
+    sp: Simpul, orm: Orm, left_to_a_relay: Any, call: tuple
+) -> None:
+    job, run = left_to_a_relay
+    other = sp.job(job.topic, ID)
+    work_until_empty(sp, orm)
+    if call == ("stream",):
+        other.cancel()  # or its stream would never end
+    before = other.status()
+    run(*call)
+    assert (job.id, other.status()) == (f"note:{ID}", before)
+
+
+@once
+def test_returned_job_keeps_its_id_if_that_is_free_again_before_the_row_is_published(
+    sp: Simpul, orm: Orm, left_to_a_relay: Any
+) -> None:
+    job, run = left_to_a_relay
+    with pytest.raises(MessageUnknown):
+        run("status")
+    sp.topic(job.topic).purge(ids=[ID])
+    work_until_empty(sp, orm)
+    assert (run("result", 0), job.id) == ("invoice", ID)
 
 
 @once

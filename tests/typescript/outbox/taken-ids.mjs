@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { currentJob } from "simpul";
+import { currentJob, SimpulError } from "simpul";
 
-import { until } from "./helpers.mjs";
+import { internals, until } from "./helpers.mjs";
 import { DAY_MS, ids, shop, sql, untilRows, withoutSweeps } from "./shop.mjs";
 
 const id = "order-7";
@@ -62,6 +62,49 @@ for (const publisher of ["the job's method", "a relay"]) {
     assert.deepEqual([job.id, ...(await ids())], [`note:${id}`, `note:${id}`]);
   });
 }
+
+test("the returned job follows its row after the other task's job is forgotten", async (t) => {
+  const { sp, topic, outbox, commit, workUntilEmpty } = await shop(t);
+  await topic.publish("plain", { id });
+  const job = await commit("invoice", { id });
+  await outbox.flush();
+  await endAndForget(sp, topic);
+  await workUntilEmpty();
+  assert.equal(await job.result(), "invoice");
+});
+
+for (const method of ["signal", "send"]) {
+  test(`the returned job follows its row if its first method is ${method}`, async (t) => {
+    const { tasks, commit, found } = await shop(t);
+    const shipment = await tasks.enqueue("ship", [], { id });
+    const job = await commit("invoice", { id });
+    await job[method]("paid", 7);
+    const signalsOf = async (job) => (await found(job)).journal?.signals.length ?? 0;
+    assert.deepEqual([await signalsOf(shipment), await signalsOf(job)], [0, 1]);
+  });
+}
+
+test("the returned job keeps its id if that is free again before the row is published", async (t) => {
+  const { sp, topic, commit } = await shop(t);
+  await topic.publish("plain", { id });
+  const job = await commit("invoice", { id });
+  await sql("UPDATE simpul_outbox SET check_at = check_at + 3600");
+  await assert.rejects(job.status(), { code: "message_unknown" });
+  await endAndForget(sp, topic);
+  await sql("UPDATE simpul_outbox SET check_at = 0");
+  assert.deepEqual([(await job.status()).message.data.args, job.id], [["invoice"], id]);
+});
+
+test("a failed lookup does not leave the returned job with the id of another task", async (t) => {
+  const { topic, commit } = await shop(t);
+  await topic.publish("plain", { id });
+  const job = await commit("invoice", { id });
+  const outage = new SimpulError("unreachable", "No node responds.", "");
+  const find = t.mock.method(internals("outbox/lookup").Lookup.prototype, "find");
+  find.mock.mockImplementationOnce(() => Promise.reject(outage));
+  await assert.rejects(job.status(), outage);
+  assert.deepEqual((await job.status()).message.data.args, ["invoice"]);
+});
 
 test("the end of the other task spares the unpublished row", async (t) => {
   withoutSweeps(t);

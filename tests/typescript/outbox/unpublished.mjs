@@ -358,6 +358,15 @@ describe("an API key that may only publish", () => {
     await workUntilEmpty();
     assert.deepEqual([ran, log.warnings], [["charge", "ship"], []]);
   });
+
+  test("the job that enqueue returns follows its row if another task has its id", async (t) => {
+    const { db, tasks, found } = await shop(t);
+    const { outbox } = await hookedClient(t, db, { key: process.env.PUBLISH_KEY });
+    const other = await tasks.enqueue("ship", [], { id: "order-7" });
+    const job = await db.transaction((tx) => outbox.enqueue(tx, tasks.call("note", [1]), { id: other.id }));
+    assert.equal(await job.signal("go"), true);
+    assert.deepEqual([job.id, (await found(other)).journal?.signals ?? []], ["note:order-7", []]);
+  });
 });
 
 describe("connections that cannot report the transaction of an insert", () => {

@@ -22,3 +22,8 @@ export function rootCause(error: unknown): unknown {
 export function described(error: unknown): string {
   return errorSummary(rootCause(error));
 }
+
+export function ignoreUnknown(error: unknown): undefined {
+  if (isUnknown(error)) return undefined;
+  throw error;
+}

@@ -7,7 +7,7 @@ import { readTopic } from "../queue/settings";
 import type { Source } from "../queue/source";
 import { PUBLISHED_BY } from "../tasks/taken-ids";
 import type { Transport } from "../transport/transport";
-import { described, isUnknown } from "./failures";
+import { described, ignoreUnknown } from "./failures";
 
 const PAGE_SIZE = 100;
 /** A page costs about as much as this many single lookups. */
@@ -124,11 +124,6 @@ function knownJob({ data, headers }: Schemas["Message"], hasEnded: boolean): Kno
 
 function subscriptionsOf({ subscriptions }: TopicState): string[] {
   return Object.keys(subscriptions ?? {});
-}
-
-function ignoreUnknown(error: unknown): undefined {
-  if (isUnknown(error)) return undefined;
-  throw error;
 }
 
 function roomIn({ settings, ready, delayed, inflight, waiting }: TopicState): number {

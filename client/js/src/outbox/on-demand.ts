@@ -10,9 +10,10 @@ import { epochS, labelOf, nextMark, type Row, storedJob } from "./rows";
 import { SharedBatches } from "./shared-batches";
 import type { KeyedRow, Store } from "./store";
 import { BATCH_SIZE } from "./sweeper";
-import { idWithTask } from "./taken-ids";
+import { idOfJob, idWithTask } from "./taken-ids";
 
 type Enqueued = Pick<Row, "topic" | "id" | "enqueuedAt">;
+type Inserted = Omit<Row, "job">;
 
 /** A request to publish the earlier rows of a row's ordering key. */
 interface Demand extends Missing {
@@ -58,15 +59,17 @@ export class OnDemandPublisher {
 
   /**
    * Like `publishCommitted`, for a row with a chosen id. `id` is the one that its job has, or will get because another
-   * task has the chosen one. Only the cluster shows that, because a relay may have published the row.
+   * task has the chosen one. It rejects if that cannot be found out, so that no request reaches the other task's job.
    */
-  async publishWithChosenId(row: Enqueued, task: string): Promise<{ isPublished: boolean; id: string }> {
+  async publishWithChosenId(row: Inserted, task: string): Promise<{ isPublished: boolean; id: string }> {
     const isPublished = await this.publishCommitted(row);
-    // The job's own request reports an error, such as a missing scope.
-    const known = await new Lookup(this.transport, row.topic).find(row.id).catch(() => undefined);
-    if (!known || known.task === task) return { isPublished, id: row.id };
-    await this.publishCommitted(row); // the first call may have published the row of the other task
-    return { isPublished, id: idWithTask(task, row.id) };
+    const lookup = new Lookup(this.transport, row.topic);
+    const id = await idOfJob(task, row.id, (id) => lookup.find(id)).catch((error: unknown) => {
+      if (asSimpulError(error).status !== 403) throw error;
+      return this.idInTable(row, task); // the key may only publish
+    });
+    if (id !== row.id) await this.publishCommitted(row); // the first call may have published the row of the other task
+    return { isPublished, id };
   }
 
   /** Publishes a committed row without displacing another message. Throws if the row must wait. */
@@ -90,6 +93,17 @@ export class OnDemandPublisher {
     if (!(await this.publisher.publishOne(this.store, { row, job }))) return false;
     await this.updates.add(topic, { row, job });
     return true;
+  }
+
+  /** The table has the row only until its job has ended. `publishCommitted` has warned if the database fails. */
+  private async idInTable({ topic, id, nonce }: Inserted, task: string): Promise<string> {
+    let renamed: Row | undefined;
+    const reading = this.store.read(topic, [idWithTask(task, id)], Infinity).then(
+      (rows) => (renamed = rows.find((row) => row.nonce === nonce)),
+      () => undefined,
+    );
+    await waitAtMost(this.transport.timeoutMs, reading);
+    return renamed?.id ?? id;
   }
 
   /** The due row of each id. If an id has several, the oldest goes first, as in a relay. */

@@ -7,10 +7,10 @@ import { newRequestId } from "../common/names";
 import { comparableCall } from "../queue/comparable-call";
 import { isTransformedJob } from "../tasks/transformer";
 import type { Transport } from "../transport/transport";
-import { described, isBadRow, isUnknown } from "./failures";
+import { described, ignoreUnknown, isBadRow } from "./failures";
 import { labelOf, type Row } from "./rows";
 import type { StoredSignal } from "./signal-rows";
-import { idWithTask } from "./taken-ids";
+import { idOfJob } from "./taken-ids";
 
 /** The states in which a job accepts no signal. A dead letter accepts them, because it may be redriven. */
 export const FINISHED = ["done", "cancelled", "expired"];
@@ -74,15 +74,11 @@ export class SignalSender {
     }
   }
 
-  private async idOfJobWithTask({ job }: Target, task: string, abort?: AbortSignal): Promise<string> {
-    const findIfKnown = (id: string) =>
-      this.find({ job: { ...job, id }, signals: [] }, abort).catch((error: unknown) => {
-        if (!isUnknown(error)) throw error;
-      });
-    const newId = idWithTask(task, job.id);
-    const owner = await findIfKnown(job.id);
-    if (owner) return comparableCall(owner.message.data).task === task ? job.id : newId;
-    return (await findIfKnown(newId)) ? newId : job.id; // the other task's job may have ended
+  private idOfJobWithTask({ job }: Target, task: string, abort?: AbortSignal): Promise<string> {
+    return idOfJob(task, job.id, async (id) => {
+      const found = await this.find({ job: { ...job, id }, signals: [] }, abort).catch(ignoreUnknown);
+      return found && comparableCall(found.message.data);
+    });
   }
 
   private report(row: Row, reason: string): void {

@@ -20,6 +20,21 @@ export function idWithTask(task: string, id: string): string {
   return whole.slice(0, read) + createHash("sha256").update(whole).digest("hex").slice(0, DIGEST_DIGITS);
 }
 
+/**
+ * The id that the job of `task` has under the chosen `id`, or will get because another task has that one.
+ * `find` resolves to undefined for an id that the cluster lacks.
+ */
+export async function idOfJob(
+  task: string,
+  id: string,
+  find: (id: string) => Promise<{ task?: unknown } | undefined>,
+): Promise<string> {
+  const newId = idWithTask(task, id);
+  const owner = await find(id);
+  if (owner) return owner.task === task ? id : newId;
+  return (await find(newId)) ? newId : id; // the other task's job may have ended
+}
+
 export function logNewId(log: Logger, row: Row, newId: string): void {
   log.warn(`${labelOf(row)} is published as ${newId}, because its id belongs to another task or a message.`);
 }
