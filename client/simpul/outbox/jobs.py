@@ -6,13 +6,16 @@ published the row, each method first asks the cluster for the id, so that it doe
 
 from __future__ import annotations
 
+import math
 from collections.abc import AsyncIterator, Iterator
 from contextlib import suppress
 from typing import Any, NamedTuple
 
 from simpul.aio import AsyncJob
+from simpul.api_types import CONSUME_WAIT_S_MAX
 from simpul.blocking import Job
-from simpul.common.seconds import Seconds
+from simpul.common.clock import steady_s
+from simpul.common.seconds import Seconds, seconds_to_wait
 from simpul.errors import ScopeMissing
 from simpul.outbox.lookup import Queue
 from simpul.outbox.signal_sender import Target, target_with_task
@@ -31,11 +34,11 @@ class OutboxJob(Job[Any]):
     """Set while the job's id is uncertain."""
 
     def result(self, wait: Seconds | None = None) -> Any:
-        self._follow_row()
-        return super().result(wait)
+        wait_left = self._follow_row(wait)
+        return super().result(wait_left)
 
     def stream(self, *, after: str | None = None) -> Iterator[StreamItem]:
-        self._follow_row()
+        self._follow_row(wait=None)
         yield from super().stream(after=after)
 
     def status(self) -> JobStatus:
@@ -51,9 +54,10 @@ class OutboxJob(Job[Any]):
         self._follow_row()
         return super()._signal(name, data, numbered=numbered)
 
-    def _follow_row(self) -> None:
+    def _follow_row(self, wait: Seconds | None = 0) -> Seconds | None:
         if choice := self._choice:
-            self._topic._client._run(_update_id(self, choice))
+            return self._topic._client._run(_update_id(self, choice, wait))
+        return wait
 
 
 class AsyncOutboxJob(AsyncJob[Any]):
@@ -61,11 +65,11 @@ class AsyncOutboxJob(AsyncJob[Any]):
     """Set while the job's id is uncertain."""
 
     async def result(self, wait: Seconds | None = None) -> Any:
-        await self._follow_row()
-        return await super().result(wait)
+        wait_left = await self._follow_row(wait)
+        return await super().result(wait_left)
 
     async def stream(self, *, after: str | None = None) -> AsyncIterator[StreamItem]:
-        await self._follow_row()
+        await self._follow_row(wait=None)
         async for item in super().stream(after=after):
             yield item
 
@@ -82,16 +86,22 @@ class AsyncOutboxJob(AsyncJob[Any]):
         await self._follow_row()
         return await super()._signal(name, data, numbered=numbered)
 
-    async def _follow_row(self) -> None:
+    async def _follow_row(self, wait: Seconds | None = 0) -> Seconds | None:
         if choice := self._choice:
-            await self._topic._client._run(_update_id(self, choice))
+            return await self._topic._client._run(_update_id(self, choice, wait))
+        return wait
 
 
-def _update_id(job: OutboxJob | AsyncOutboxJob, choice: IdChoice) -> Flow[None]:
+def _update_id(job: OutboxJob | AsyncOutboxJob, choice: IdChoice, wait: Seconds | None) -> Flow[float | None]:
+    """Returns what is left of the caller's `wait`. In an outage, it retries as long as a long poll would."""
+    wait_s = seconds_to_wait(wait)
+    ends_at = steady_s() + wait_s
+    chosen = Target(job.topic, job._topic.subscription, choice.id)
     with suppress(ScopeMissing):  # a key that may only publish can still send signals
-        target = yield from target_with_task(Target(job.topic, job._topic.subscription, choice.id), choice.task)
+        target = yield from target_with_task(chosen, choice.task, min(wait_s, CONSUME_WAIT_S_MAX))
         if job._choice:  # this client may have published the row in the meantime
             job.id = target.job_id
+    return None if wait_s == math.inf else max(ends_at - steady_s(), 0)
 
 
 def queue_of(job: Job[Any] | AsyncJob[Any]) -> Queue:

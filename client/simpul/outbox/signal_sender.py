@@ -56,10 +56,11 @@ def by_target(rows: Iterable[Row]) -> dict[Target, Signals]:
     return targets
 
 
-def find(target: Target) -> Flow[Found]:
+def find(target: Target, extra_timeout_s: float = 0) -> Flow[Found]:
     """Raises one of JOB_UNKNOWN."""
     request = FindRequest(topic=target.topic, subscription=target.subscription, id=target.job_id, step_results=False)
-    return msgspec.json.decode((yield call(request)).body, type=Found)
+    reply = yield call(request).with_longer_timeout(extra_timeout_s)
+    return msgspec.json.decode(reply.body, type=Found)
 
 
 def follow_renames(target: Target, signals: Signals) -> Flow[dict[Target, Signals]]:
@@ -73,14 +74,14 @@ def follow_renames(target: Target, signals: Signals) -> Flow[dict[Target, Signal
     return targets
 
 
-def target_with_task(target: Target, task: str) -> Flow[Target]:
+def target_with_task(target: Target, task: str, extra_timeout_s: float = 0) -> Flow[Target]:
     """Where the job of `task` is under a chosen id, or will be because another task has that id."""
     renamed = target._replace(job_id=id_with_task(task, target.job_id))
     with suppress(*JOB_UNKNOWN):
-        owner, _ = comparable_call((yield from find(target)).message.data)
+        owner, _ = comparable_call((yield from find(target, extra_timeout_s)).message.data)
         return target if owner == task else renamed
     with suppress(*JOB_UNKNOWN):  # the other task's job may have ended
-        yield from find(renamed)
+        yield from find(renamed, extra_timeout_s)
         return renamed
     return target
 

@@ -1,7 +1,9 @@
 """A row whose id belongs to another job: that of another task runs under a new id, and a repeat adds no job."""
 
 import inspect
+import threading
 from collections.abc import Iterator
+from contextlib import ExitStack
 from functools import partial
 from typing import Any
 from unittest import mock
@@ -15,6 +17,7 @@ from simpul.outbox.rows import NAME_BYTES_MAX
 from simpul.sqlalchemy import Outbox
 
 from tests.client.outbox.orms import AsyncSqlAlchemy, Orm, SqlAlchemy
+from tests.harness.network.proxy import Proxy, ProxyThread
 from tests.harness.support import DEADLINE_S, wait_until
 
 pytestmark = pytest.mark.each_value
@@ -124,6 +127,31 @@ def test_returned_job_keeps_its_id_if_that_is_free_again_before_the_row_is_publi
     sp.topic(job.topic).purge(ids=[ID])
     work_until_empty(sp, orm)
     assert (run("result", 0), job.id) == ("invoice", ID)
+
+
+@once
+@pytest.mark.slow
+@pytest.mark.parametrize("method", ["result", "stream"])
+def test_wait_for_a_returned_job_outlasts_an_outage_longer_than_the_timeout(
+    sp: Simpul, urls: list[str], orm: Any, note: Any, method: str
+) -> None:
+    with ExitStack() as stack:
+        thread = ProxyThread()
+        stack.callback(thread.stop)
+        proxy = Proxy(thread, int(urls[0].rpartition(":")[2]))
+        client = stack.enter_context(Simpul(f"127.0.0.1:{proxy.port}", timeout=0.3))
+        outbox = Outbox(client, orm.engine, sqlalchemy.MetaData())
+        with orm.fatal_transaction():
+            job = outbox.enqueue(orm.session, note.options(id=ID).call("invoice"))
+        work_until_empty(sp, orm)
+        proxy.refuse()
+        recovery = threading.Timer(1, proxy.heal)
+        recovery.start()
+        stack.callback(recovery.join)
+        if method == "result":
+            assert job.result() == "invoice"
+        else:
+            assert list(job.stream()) == []
 
 
 @once

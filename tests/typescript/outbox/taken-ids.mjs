@@ -106,6 +106,40 @@ test("a failed lookup does not leave the returned job with the id of another tas
   assert.deepEqual((await job.status()).message.data.args, ["invoice"]);
 });
 
+const NO_ANSWER = new SimpulError("no_answer", "No node responds.", "", { retry: "later" });
+const WAITS = {
+  result: (job) => job.result(),
+  stream: (job) => job.stream().next(),
+};
+
+for (const [method, wait] of Object.entries(WAITS)) {
+  test(`${method} of the returned job outlasts an outage that fails the lookup`, async (t) => {
+    const { commit, workUntilEmpty } = await shop(t);
+    const job = await commit("invoice", { id });
+    await workUntilEmpty();
+    const find = t.mock.method(internals("outbox/lookup").Lookup.prototype, "find");
+    find.mock.mockImplementationOnce(() => Promise.reject(NO_ANSWER));
+    await wait(job);
+  });
+
+  test(`${method} of the returned job throws client_closed if the lookup fails after close`, async (t) => {
+    const { sp, commit } = await shop(t);
+    const job = await commit("invoice", { id });
+    t.mock.method(internals("outbox/lookup").Lookup.prototype, "find", async () => {
+      await sp.close();
+      throw NO_ANSWER;
+    });
+    await assert.rejects(wait(job), { code: "client_closed" });
+  });
+}
+
+test("result of the returned job throws the error of a failed lookup after waitMs", async (t) => {
+  const { commit } = await shop(t);
+  const job = await commit("invoice", { id });
+  t.mock.method(internals("outbox/lookup").Lookup.prototype, "find", () => Promise.reject(NO_ANSWER));
+  await assert.rejects(job.result({ waitMs: 0 }), NO_ANSWER);
+});
+
 test("the end of the other task spares the unpublished row", async (t) => {
   withoutSweeps(t);
   const { tasks, ran, commit, work } = await shop(t);
