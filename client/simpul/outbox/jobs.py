@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 from simpul.aio import AsyncJob
 from simpul.api_types import CONSUME_WAIT_S_MAX
 from simpul.blocking import Job
+from simpul.common.arguments.argument_names import explains_arguments
 from simpul.common.clock import steady_s
 from simpul.common.seconds import Seconds, seconds_to_wait
 from simpul.errors import ScopeMissing
@@ -29,6 +30,7 @@ class IdChoice(NamedTuple):
     id: str
 
 
+@explains_arguments
 class OutboxJob(Job[Any]):
     _choice: IdChoice | None = None
     """Set while the job's id is uncertain."""
@@ -60,6 +62,7 @@ class OutboxJob(Job[Any]):
         return wait
 
 
+@explains_arguments
 class AsyncOutboxJob(AsyncJob[Any]):
     _choice: IdChoice | None = None
     """Set while the job's id is uncertain."""

@@ -130,6 +130,13 @@ def test_returned_job_keeps_its_id_if_that_is_free_again_before_the_row_is_publi
 
 
 @once
+def test_returned_job_explains_a_wrong_argument(left_to_a_relay: Any) -> None:
+    job, _ = left_to_a_relay
+    with pytest.raises(TypeError, match="use wait"), start_blocking_portal() as portal:
+        portal.call(partial(job.result, timeout=5))
+
+
+@once
 @pytest.mark.slow
 @pytest.mark.parametrize("method", ["result", "stream"])
 def test_wait_for_a_returned_job_outlasts_an_outage_longer_than_the_timeout(
