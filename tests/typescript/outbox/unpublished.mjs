@@ -367,6 +367,27 @@ describe("an API key that may only publish", () => {
     assert.equal(await job.signal("go"), true);
     assert.deepEqual([job.id, (await found(other)).journal?.signals ?? []], ["note:order-7", []]);
   });
+
+  test("the job that enqueue returns keeps its new id after its row is deleted", async (t) => {
+    const { db, tasks, found, outbox: relay } = await shop(t);
+    const { outbox } = await hookedClient(t, db, { key: process.env.PUBLISH_KEY });
+    const other = await tasks.enqueue("ship", [], { id: "order-7" });
+    const job = await db.transaction((tx) => outbox.enqueue(tx, tasks.call("note", [1]), { id: other.id }));
+    await relay.flush();
+    await job.send("go");
+    await sql("DELETE FROM simpul_outbox");
+    await job.send("go");
+    assert.deepEqual([job.id, (await found(other)).journal?.signals ?? []], ["note:order-7", []]);
+  });
+
+  test("the job that enqueue returns follows its row if an unpublished row has its id", async (t) => {
+    const { db, tasks, found } = await shop(t);
+    const { outbox } = await hookedClient(t, db, { key: process.env.PUBLISH_KEY });
+    const commit = (task) => db.transaction((tx) => outbox.enqueue(tx, tasks.call(task, []), { id: "order-7" }));
+    const [other, job] = [await commit("ship"), await commit("note")];
+    assert.equal(await job.signal("go"), true);
+    assert.deepEqual([job.id, (await found(other)).journal?.signals ?? []], ["note:order-7", []]);
+  });
 });
 
 describe("connections that cannot report the transaction of an insert", () => {

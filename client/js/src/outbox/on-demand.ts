@@ -59,17 +59,18 @@ export class OnDemandPublisher {
 
   /**
    * Like `publishCommitted`, for a row with a chosen id. `id` is the one that its job has, or will get because another
-   * task has the chosen one. It rejects if that cannot be found out, so that no request reaches the other task's job.
+   * task has the chosen one. It rejects if the cluster fails, so that no request reaches the other task's job.
+   * `id` is undefined if the API key may only publish, and the table shows no new id.
    */
-  async publishWithChosenId(row: Inserted, task: string): Promise<{ isPublished: boolean; id: string }> {
+  async publishWithChosenId(row: Inserted, task: string): Promise<{ isPublished: boolean; id: string | undefined }> {
     const isPublished = await this.publishCommitted(row);
     const lookup = new Lookup(this.transport, row.topic);
     const id = await idOfJob(task, row.id, (id) => lookup.find(id)).catch((error: unknown) => {
-      if (asSimpulError(error).status !== 403) throw error;
-      return this.idInTable(row, task); // the key may only publish
+      if (asSimpulError(error).status !== 403) throw error; // with 403, the key may only publish
     });
-    if (id !== row.id) await this.publishCommitted(row); // the first call may have published the row of the other task
-    return { isPublished, id };
+    const mayBeTaken = id === undefined ? isPublished : id !== row.id;
+    if (mayBeTaken) await this.publishCommitted(row); // the first call may have published the row of the other task
+    return { isPublished, id: id ?? (await this.newIdInTable(row, task)) };
   }
 
   /** Publishes a committed row without displacing another message. Throws if the row must wait. */
@@ -96,14 +97,14 @@ export class OnDemandPublisher {
   }
 
   /** The table has the row only until its job has ended. `publishCommitted` has warned if the database fails. */
-  private async idInTable({ topic, id, nonce }: Inserted, task: string): Promise<string> {
+  private async newIdInTable({ topic, id, nonce }: Inserted, task: string): Promise<string | undefined> {
     let renamed: Row | undefined;
     const reading = this.store.read(topic, [idWithTask(task, id)], Infinity).then(
       (rows) => (renamed = rows.find((row) => row.nonce === nonce)),
       () => undefined,
     );
     await waitAtMost(this.transport.timeoutMs, reading);
-    return renamed?.id ?? id;
+    return renamed?.id;
   }
 
   /** The due row of each id. If an id has several, the oldest goes first, as in a relay. */
