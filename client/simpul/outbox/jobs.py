@@ -26,6 +26,8 @@ from simpul.transport.call import Flow
 
 
 class IdChoice(NamedTuple):
+    """The id that the caller of `enqueue` has chosen, and the task of that job."""
+
     task: str
     id: str
 
@@ -96,7 +98,10 @@ class AsyncOutboxJob(AsyncJob[Any]):
 
 
 def _update_id(job: OutboxJob | AsyncOutboxJob, choice: IdChoice, wait: Seconds | None) -> Flow[float | None]:
-    """Returns what is left of the caller's `wait`. In an outage, it retries as long as a long poll would."""
+    """Sets `job.id` to the id that the job has in the cluster, and returns what is left of the caller's `wait`.
+
+    In an outage, it retries for as long as a long poll would.
+    """
     wait_s = seconds_to_wait(wait)
     ends_at = steady_s() + wait_s
     chosen = Target(job.topic, job._topic.subscription, choice.id)

@@ -75,7 +75,7 @@ def follow_renames(target: Target, signals: Signals) -> Flow[dict[Target, Signal
 
 
 def target_with_task(target: Target, task: str, extra_timeout_s: float = 0) -> Flow[Target]:
-    """Where the job of `task` is under a chosen id, or will be because another task has that id."""
+    """The job of `task` that was enqueued with the target's id. It has a new id if another task has taken that one."""
     renamed = target._replace(job_id=id_with_task(task, target.job_id))
     with suppress(*JOB_UNKNOWN):
         owner, _ = comparable_call((yield from find(target, extra_timeout_s)).message.data)

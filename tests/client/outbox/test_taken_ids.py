@@ -111,7 +111,7 @@ def test_returned_job_follows_a_row_that_the_relay_of_another_client_has_publish
     other = sp.job(job.topic, ID)
     work_until_empty(sp, orm)
     if call == ("stream",):
-        other.cancel()  # or its stream would never end
+        other.cancel()  # so that the test fails instead of hanging if the job reads the other one's stream
     before = other.status()
     run(*call)
     assert (job.id, other.status()) == (f"note:{ID}", before)

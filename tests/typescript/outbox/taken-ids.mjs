@@ -120,6 +120,7 @@ for (const [method, wait] of Object.entries(WAITS)) {
     const find = t.mock.method(internals("outbox/lookup").Lookup.prototype, "find");
     find.mock.mockImplementationOnce(() => Promise.reject(NO_ANSWER));
     await wait(job);
+    assert.equal(find.mock.callCount(), 2);
   });
 
   test(`${method} of the returned job throws client_closed if the lookup fails after close`, async (t) => {

@@ -96,7 +96,10 @@ export class OnDemandPublisher {
     return true;
   }
 
-  /** The table has the row only until its job has ended. `publishCommitted` has warned if the database fails. */
+  /**
+   * The row's new id, if it was renamed. The table has the row only until its job has ended.
+   * An error of the database is ignored, because `publishCommitted` has just warned of it.
+   */
   private async newIdInTable({ topic, id, nonce }: Inserted, task: string): Promise<string | undefined> {
     let renamed: Row | undefined;
     const reading = this.store.read(topic, [idWithTask(task, id)], Infinity).then(
